@@ -1,0 +1,124 @@
+import { type ReactNode, useState } from 'react'
+import type { RejectedFile, StudentGrade } from '../../../assignments/grades.ts'
+import { appendToGroup } from '../../../engine/text/collections.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import type { DuplicateHandIns } from './duplicateHandIns.ts'
+import styles from './GradingPage.module.css'
+import { chooseHandIn } from './gradingStore.ts'
+
+const FIRST_ENTRY_COUNT = 5
+const MORE_ENTRY_COUNT = 100
+
+/** Shows the first entries of a list that may have thousands, and more on request. */
+function LongList<Entry>({ entries, render }: { entries: readonly Entry[]; render(entry: Entry): ReactNode }) {
+  const [shownCount, setShownCount] = useState(FIRST_ENTRY_COUNT)
+  const hiddenCount = entries.length - shownCount
+  return (
+    <>
+      <ul>
+        {entries.slice(0, shownCount).map((entry, i) => (
+          <li key={i}>{render(entry)}</li>
+        ))}
+      </ul>
+      {entries.length > FIRST_ENTRY_COUNT && (
+        <Button onClick={() => setShownCount(hiddenCount > 0 ? shownCount + MORE_ENTRY_COUNT : FIRST_ENTRY_COUNT)}>
+          {hiddenCount > 0 ? `Show more (${formatWithSeparators(hiddenCount)} left)` : 'Show fewer'}
+        </Button>
+      )}
+    </>
+  )
+}
+
+export function RejectedFiles({ rejected }: { rejected: readonly RejectedFile[] }) {
+  const filesByReason = new Map<string, string[]>()
+  for (const { file, reason } of rejected) appendToGroup(filesByReason, reason, file)
+  return (
+    rejected.length > 0 && (
+      <section className={styles.problems} aria-label="Files that could not be graded">
+        <h2>{formatCountWithSeparators(rejected.length, 'file')} could not be graded</h2>
+        <LongList
+          entries={[...filesByReason]}
+          render={([reason, files]) => (
+            <>
+              <LongList entries={files} render={(file) => <bdi className={styles.rejectedName}>{file}</bdi>} />
+              <p>{reason}</p>
+            </>
+          )}
+        />
+      </section>
+    )
+  )
+}
+
+type OpenStudent = (student: StudentGrade) => void
+
+export function DuplicateFiles({
+  duplicates,
+  onOpen,
+}: {
+  duplicates: readonly DuplicateHandIns[]
+  onOpen: OpenStudent
+}) {
+  return (
+    duplicates.length > 0 && (
+      <section className={styles.problems} aria-label="Students with several files">
+        <h2>{formatCountWithSeparators(duplicates.length, 'student has', 'students have')} several files</h2>
+        <p>Choose the file that counts. Until then, the student is missing from the results and the downloads.</p>
+        <LongList
+          entries={duplicates}
+          render={({ studentId, candidates, chosen }) => (
+            <fieldset>
+              <legend className={styles.code}>{candidates[0]?.id}</legend>
+              {candidates.map((candidate) => (
+                <div key={candidate.file} className={styles.candidate}>
+                  <label>
+                    <input
+                      type="radio"
+                      name={`file of ${studentId}`}
+                      checked={candidate === chosen}
+                      onChange={() =>
+                        chooseHandIn(studentId, { file: candidate.file, candidateCount: candidates.length })
+                      }
+                    />
+                    <bdi>{candidate.file}</bdi>
+                  </label>
+                  <button
+                    type="button"
+                    className={styles.link}
+                    title="Show the answers"
+                    onClick={() => onOpen(candidate)}
+                  >
+                    {candidate.score} of {candidate.max}
+                  </button>
+                </div>
+              ))}
+            </fieldset>
+          )}
+        />
+      </section>
+    )
+  )
+}
+
+export function HandInNotes({ students, onOpen }: { students: readonly StudentGrade[]; onOpen: OpenStudent }) {
+  const noted = students.filter(({ notes }) => notes?.length)
+  return (
+    noted.length > 0 && (
+      <section className={styles.problems} aria-label="Notes on graded files">
+        <h2>{formatCountWithSeparators(noted.length, 'graded file has', 'graded files have')} notes</h2>
+        <LongList
+          entries={noted}
+          render={(student) => (
+            <>
+              <button type="button" className={styles.studentId} onClick={() => onOpen(student)}>
+                {student.id}
+              </button>
+              <p>{student.notes?.join(' ')}</p>
+            </>
+          )}
+        />
+      </section>
+    )
+  )
+}

@@ -1,0 +1,47 @@
+import { useCallback } from 'react'
+import type { StudentGrade } from '../../../assignments/grades.ts'
+import type { AssignmentItem } from '../../../assignments/items.ts'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import styles from './GradingPage.module.css'
+import { useGrading } from './gradingStore.ts'
+import { findReplayPath } from './itemLinks.ts'
+import { useAsyncValue } from './useAsyncValue.ts'
+
+/** A link into the app that leaves the results open. `context` tells screen readers which row it belongs to. */
+export function NewTabLink({ path, context, children }: { path: string; context: string; children: string }) {
+  return (
+    <a
+      className={styles.link}
+      href={`#${path}`}
+      target="_blank"
+      rel="noopener"
+      title="Opens in a new tab"
+      aria-label={`${children}: ${context}`}
+    >
+      {children}
+    </a>
+  )
+}
+
+interface ReplayLinkProps {
+  assignment: LectureDocument
+  item: AssignmentItem
+  number: number
+  student: StudentGrade
+  isExample?: boolean
+}
+
+/** Opens the run of a student's attempt or problem. An answer that the grader refused has no run, and so no link. */
+export function ReplayLink({ assignment, item, number, student, isExample }: ReplayLinkProps) {
+  const handIn = useGrading(({ graded }) => graded.handIns.get(student.file))
+  const path = useAsyncValue(
+    useCallback(async () => handIn && findReplayPath(assignment, item, handIn), [assignment, item, handIn]),
+  )
+  return (
+    path && (
+      <NewTabLink path={path} context={`item ${number} of ${student.id}`}>
+        {isExample ? 'Replay example' : 'Replay run'}
+      </NewTabLink>
+    )
+  )
+}

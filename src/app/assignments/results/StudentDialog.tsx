@@ -1,0 +1,71 @@
+import type { StudentGrade } from '../../../assignments/grades.ts'
+import { getSeedOfProblem } from '../../../assignments/items.ts'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { findById } from '../../../engine/text/collections.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
+import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
+import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
+import { formatProblemPath } from '../../practice/practiceRoute.ts'
+import type { ItemSummary } from './classSummary.ts'
+import { downloadFeedback } from './downloads.ts'
+import styles from './GradingPage.module.css'
+import { MarkedAnswer } from './MarkedAnswer.tsx'
+import { NewTabLink, ReplayLink } from './ReplayLink.tsx'
+
+interface StudentDialogProps {
+  assignment: LectureDocument
+  items: readonly ItemSummary[]
+  student: StudentGrade
+  onClose(): void
+}
+
+/** One hand-in: each answer, the reason for its score, and its replay. */
+export function StudentDialog({ assignment, items, student, onClose }: StudentDialogProps) {
+  return (
+    <ModalDialog title={`Answers of ${student.id}`} className={styles.dialog} onClose={onClose}>
+      <div className={styles.handIn}>
+        <div className={styles.toolbar}>
+          <p>
+            Score: <b>{student.score}</b> of {student.max}
+            <small>
+              <bdi>{student.file}</bdi>
+            </small>
+          </p>
+          <Button onClick={() => downloadFeedback(assignment, student)}>Download feedback</Button>
+        </div>
+        {student.notes?.map((note, i) => (
+          <p key={i}>{note}</p>
+        ))}
+        <ol>
+          {items.map(({ item, number }) => {
+            const grade = findById(student.items, item.id)
+            const { practice, title } = item.stop
+            return (
+              <li key={item.id} data-item={item.id}>
+                <div className={styles.toolbar}>
+                  <h3>
+                    {number}. {title}
+                  </h3>
+                  {grade?.score} of {item.points}
+                </div>
+                <MarkedAnswer grade={grade} />
+                <p className="muted-text">
+                  <TextWithFormulas text={grade?.reason} />
+                </p>
+                {item.kind === 'problem' && practice && (
+                  <NewTabLink
+                    path={formatProblemPath(practice, getSeedOfProblem(assignment.id, item, student.id))}
+                    context={`item ${number}`}
+                  >
+                    Show problem
+                  </NewTabLink>
+                )}
+                <ReplayLink {...{ assignment, item, number, student }} />
+              </li>
+            )
+          })}
+        </ol>
+      </div>
+    </ModalDialog>
+  )
+}

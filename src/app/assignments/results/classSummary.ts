@@ -1,0 +1,90 @@
+import type { ItemGrade, StudentGrade } from '../../../assignments/grades.ts'
+import { type AssignmentItem, hasPersonalNumbers } from '../../../assignments/items.ts'
+import { appendToGroup, findById } from '../../../engine/text/collections.ts'
+import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
+
+/** The students who gave the same wrong answer or made the same known mistake. */
+interface WrongAnswerGroup {
+  /** Absent if the students' answers differ, as they do with personal numbers. */
+  readonly answer: string | undefined
+  readonly mistake: string | undefined
+  readonly students: readonly StudentGrade[]
+  /** Whether another wrong answer is equally common. */
+  readonly isTied: boolean
+}
+
+export interface ItemSummary {
+  readonly item: AssignmentItem
+  /** The item's position in the assignment, from 1. */
+  readonly number: number
+  /** The number of students with full points. */
+  readonly correctCount: number
+  readonly unansweredCount: number
+  readonly mostCommonWrong: WrongAnswerGroup | undefined
+}
+
+export interface ClassSummary {
+  readonly studentCount: number
+  readonly meanScore: number
+  readonly maxScore: number
+  readonly items: readonly ItemSummary[]
+  /** Absent unless one item has fewer correct answers than every other item. */
+  readonly hardest: ItemSummary | undefined
+}
+
+export const hasFullPoints = ({ score, max, answer }: ItemGrade): boolean => answer !== undefined && score >= max
+
+export function summarizeClass(items: readonly AssignmentItem[], students: readonly StudentGrade[]): ClassSummary {
+  const summaries = items.map((item, index) => summarizeItem(item, index + 1, students))
+  const [lowest, next] = summaries.toSorted((a, b) => a.correctCount - b.correctCount)
+  const hasHardest = students.length > 1 && lowest && next && lowest.correctCount < next.correctCount
+  return {
+    studentCount: students.length,
+    meanScore: students.reduce((sum, { score }) => sum + score, 0) / Math.max(1, students.length),
+    maxScore: students[0]?.max ?? 0,
+    items: summaries,
+    hardest: hasHardest ? lowest : undefined,
+  }
+}
+
+function summarizeItem(item: AssignmentItem, number: number, students: readonly StudentGrade[]): ItemSummary {
+  // With personal numbers, two equal answers are a coincidence.
+  const areAnswersComparable = !hasPersonalNumbers(item)
+  const groups = new Map<string, { student: StudentGrade; grade: ItemGrade }[]>()
+  let [correctCount, unansweredCount] = [0, 0]
+  for (const student of students) {
+    const grade = findById(student.items, item.id)
+    if (grade?.answer === undefined) unansweredCount++
+    else if (hasFullPoints(grade)) correctCount++
+    else if (grade.mistake !== undefined) appendToGroup(groups, `mistake ${grade.mistake}`, { student, grade })
+    else if (areAnswersComparable) appendToGroup(groups, `answer ${grade.answer}`, { student, grade })
+  }
+  const [largest = [], next = []] = [...groups.values()].sort((a, b) => b.length - a.length)
+  const first = largest[0]?.grade
+  const hasOneAnswer = areAnswersComparable && largest.every(({ grade }) => grade.answer === first?.answer)
+  const mostCommonWrong = first && {
+    answer: hasOneAnswer ? first.answer : undefined,
+    mistake: first.mistake,
+    students: largest.map(({ student }) => student),
+    isTied: next.length === largest.length,
+  }
+  return { item, number, correctCount, unansweredCount, mostCommonWrong }
+}
+
+/** Formats a share as a whole percentage. Only "all" is 100%, and only "none" is 0%. */
+export function formatShare(count: number, total: number): string {
+  const percent = Math.round((100 * count) / total)
+  return `${Math.min(Math.max(percent, count > 0 ? 1 : 0), count < total ? 99 : 100)}%`
+}
+
+/** Returns the headline without its period. `finding` continues the sentence, and the page highlights it. */
+export function describeClass(summary: ClassSummary, fileCount: number): { start: string; finding?: string } {
+  const { studentCount, meanScore, maxScore, hardest } = summary
+  if (studentCount === 0) return { start: 'No file is graded' }
+  const files = formatCountWithSeparators(fileCount, 'file')
+  const share = studentCount === fileCount ? files : `${formatWithSeparators(studentCount)} of ${files}`
+  const graded = `${share} ${studentCount === 1 ? 'is' : 'are'} graded`
+  if (studentCount === 1) return { start: `${graded}: the score is ${meanScore} of ${maxScore}` }
+  const start = `${graded}: the mean score is ${Number(meanScore.toFixed(2))} of ${maxScore}`
+  return hardest ? { start: `${start}, and `, finding: `item ${hardest.number} is the hardest` } : { start }
+}

@@ -1,0 +1,20 @@
+import type { StudentGrade } from '../../../assignments/grades.ts'
+import { normalizeStudentId } from '../../../assignments/items.ts'
+
+export interface StudentOrder {
+  readonly by: 'id' | 'score'
+  readonly isDescending: boolean
+}
+
+/** Puts "s9" before "s10". */
+const ID_COLLATOR = new Intl.Collator('en', { numeric: true })
+
+/** Returns the students whose ID contains `query`. Students with equal scores stay in the order of their IDs. */
+export function listStudents(students: readonly StudentGrade[], query: string, order: StudentOrder): StudentGrade[] {
+  const wanted = normalizeStudentId(query)
+  const compareIds = (a: StudentGrade, b: StudentGrade) => ID_COLLATOR.compare(a.id, b.id)
+  const direction = order.isDescending ? -1 : 1
+  return students
+    .filter(({ id }) => normalizeStudentId(id).includes(wanted))
+    .sort((a, b) => direction * (order.by === 'id' ? compareIds(a, b) : a.score - b.score) || compareIds(a, b))
+}

@@ -1,0 +1,140 @@
+import { mkdirSync, writeFileSync } from 'node:fs'
+import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
+import { gradeHandIns } from '../../src/assignments/grade.ts'
+import { formatGradebookCsv } from '../../src/assignments/gradebookCsv.ts'
+import { createModelHandIn } from '../../src/assignments/modelAnswers.ts'
+import { type LectureDocument, serializeLecture } from '../../src/engine/lecture/lecture.ts'
+import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { createArray } from '../../src/engine/text/collections.ts'
+import { loadScenarioDependencies } from '../../src/loading/loadScenarioDependencies.ts'
+import { publicLecture } from '../support/lectures.ts'
+import { publicScenario } from '../support/scenarios.ts'
+import { gradingPage } from './locators/assignmentResults.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, test } from './support/fixtures.ts'
+import { downloadWith, dropFiles, openStudent, pickFiles, readScores, replayAnswer } from './support/grading.ts'
+
+// The results stay in memory, so a reused page would bring them into the next test.
+test.use({ fresh: true })
+
+const TASK = 'task-cause-a-stale-read'
+const QUESTION = 'question-the-smallest-read-quorum'
+const PROBLEM = 'problem-quorum-overlap'
+
+const options = {
+  loadScenario: (source: string | Scenario) =>
+    loadScenarioDependencies(typeof source === 'string' ? publicScenario(source) : source),
+}
+
+/** Returns a hand-in with the model answers, except for the `changed` ones. */
+async function createFile(assignment: LectureDocument, student: string, changed = {}, extraFields = {}) {
+  const handIn = await createModelHandIn(assignment, student, options)
+  const content = JSON.stringify({ ...handIn, answers: { ...handIn.answers, ...changed }, ...extraFields })
+  return { name: `${student.replace(/\W/g, '')}.json`, content }
+}
+
+test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed', async ({ page }) => {
+  const assignment = await publicLecture('assignment-quorums')
+  const { answers } = await createModelHandIn(assignment, 's2', options)
+  const { moves } = answers[TASK] as { moves: object[] }
+  const files = [
+    await createFile(assignment, 's1'),
+    await createFile(assignment, 's2', { [QUESTION]: 'R = 3', [TASK]: { moves: moves.slice(0, 1) } }),
+    await createFile(assignment, '../<b>s3', { [QUESTION]: 'R = 3' }, { score: 99 }),
+    { name: 'report.pdf', content: '%PDF-1.7' },
+  ]
+  const entries = files.map(({ name, content }, i) => [`Student_${i}_assignsubmission_file/${name}`, strToU8(content)])
+  const zip = { name: 'moodle.zip', content: zipSync(Object.fromEntries(entries)) }
+  const expected = await gradeHandIns(assignment, [zip], options)
+  await page.goto('./#/grade')
+  await expect(gradingPage.addFiles(page)).toBeVisible()
+  await dropFiles(page, [zip])
+  await expect(gradingPage.headline(page)).toHaveText(/^3 of 4 .* item 3 /)
+  await expect(gradingPage.assignment(page)).toHaveValue(assignment.id)
+  await expect(gradingPage.automaticChoice(page)).toBeVisible()
+  expect(await readScores(page)).toEqual(Object.fromEntries(expected.students.map(({ id, score }) => [id, score])))
+  await expect(gradingPage.rejected(page)).toContainText('report.pdf')
+  await expect(gradingPage.notes(page)).toContainText('../<b>s3')
+  await expect(gradingPage.solution(gradingPage.item(page, TASK))).toBeVisible()
+  await expectNoViolations(page, 'class results')
+
+  const csv = await downloadWith(gradingPage.downloadCsv(page))
+  expect(String(csv.content)).toBe(formatGradebookCsv(assignment, expected))
+  const feedback = unzipSync((await downloadWith(gradingPage.downloadAllFeedback(page))).content)
+  expect(Object.keys(feedback)).toEqual(['feedback-b-s3.txt', 'feedback-s1.txt', 'feedback-s2.txt'])
+  const single = await downloadWith(gradingPage.downloadFeedback(await openStudent(page, 's2')))
+  expect(String(single.content)).toBe(strFromU8(feedback[single.name]))
+  await page.keyboard.press('Escape')
+
+  await expect(await replayAnswer(page, 's2', TASK)).toHaveTitle(/^s2: /)
+  await expect(await replayAnswer(page, 's2', PROBLEM)).toHaveURL(/#\/quorum\/~/)
+  await gradingPage.wrongAnswer(gradingPage.item(page, QUESTION)).click()
+  expect(Object.keys(await readScores(page))).toEqual(['../<b>s3', 's2'])
+})
+
+test('the assignment is read from a folder, and the teacher chooses between two files with one ID', async ({
+  page,
+}, testInfo) => {
+  const assignment = { ...(await publicLecture('assignment-quorums')), id: 'homework-7' }
+  const first = await createFile(assignment, 's1', { [QUESTION]: 'R = 3' })
+  const folder = testInfo.outputPath('class')
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(`${folder}/homework.json`, serializeLecture(assignment))
+  for (const { name, content } of [first, await createFile(assignment, 's2')])
+    writeFileSync(`${folder}/${name}`, content)
+  await page.goto('./#/grade')
+  const chooser = page.waitForEvent('filechooser')
+  await gradingPage.addFolder(page).click()
+  await (await chooser).setFiles(folder)
+  await expect(gradingPage.automaticChoice(page)).toContainText('class/homework.json')
+  await expect(gradingPage.headline(page)).toHaveText(/^2 files/)
+  const { s1, s2 } = await readScores(page)
+  expect(s1).toBeLessThan(s2)
+
+  await pickFiles(page, [{ ...(await createFile(assignment, 's1')), name: 'late.json' }])
+  await expect(gradingPage.duplicates(page).getByRole('radio', { checked: false })).toHaveCount(2)
+  expect(await readScores(page)).toEqual({ s2 })
+  await gradingPage.duplicateFile(page, 'late.json').check()
+  expect(await readScores(page)).toEqual({ s1: s2, s2 })
+})
+
+test('endless loops can be canceled, and one of them costs only its own points', async ({ page }) => {
+  const assignment = await publicLecture('assignment-mapreduce')
+  const createLoop = (i: number) =>
+    createFile(assignment, `s${i}`, {
+      'task-count-server-errors': { functions: { map: `function map() { for (;;) ${i} }` } },
+    })
+  await page.goto(`./#/grade/${assignment.id}`)
+  await expect(gradingPage.assignment(page)).toHaveValue(assignment.id)
+  await pickFiles(page, await Promise.all(createArray(60, createLoop)))
+  await expect(gradingPage.progress(page)).toHaveAttribute('value', /^0\./)
+  await gradingPage.cancel(page).click()
+  await expect(gradingPage.gradeRemaining(page)).toBeVisible()
+  await gradingPage.removeAllFiles(page).click()
+
+  const files = [await createLoop(1), await createFile(assignment, 's2')]
+  await pickFiles(page, files)
+  await expect(gradingPage.studentRows(page)).toHaveCount(2)
+  const [looping, correct] = (await gradeHandIns(assignment, files, options)).students
+  expect(await readScores(page)).toEqual({ s1: looping.score, s2: correct.max })
+})
+
+test('a large class can be paged, sorted and searched on a phone', async ({ page }) => {
+  const assignment = await publicLecture('assignment-quorums')
+  const handIn = await createModelHandIn(assignment, '', options)
+  const entries = createArray(3000, (i) => {
+    const answers = { [QUESTION]: i === 1234 ? 'R = 3' : 'R = 4' }
+    return [`${i}.json`, strToU8(JSON.stringify({ ...handIn, student: `s${i}`, answers }))]
+  })
+  await page.setViewportSize({ width: 360, height: 740 })
+  await page.goto('./#/grade')
+  await pickFiles(page, [{ name: 'canvas.zip', content: zipSync(Object.fromEntries(entries)) }])
+  const firstId = gradingPage.studentRows(page).first().getByRole('rowheader')
+  await gradingPage.nextPage(page).click()
+  await expect(firstId).toHaveText('s25')
+  await gradingPage.sortByScore(page).press('Enter')
+  await expect(firstId).toHaveText('s1234')
+  await gradingPage.search(page).fill('S2999')
+  expect(await readScores(page)).toEqual({ s2999: 1 })
+  expect(await page.getByRole('main').evaluate((main) => main.scrollWidth - main.clientWidth)).toBe(0)
+})

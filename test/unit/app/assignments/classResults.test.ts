@@ -1,0 +1,103 @@
+import { describe, expect, test } from 'vitest'
+import { describeClass, formatShare, summarizeClass } from '../../../../src/app/assignments/results/classSummary.ts'
+import { resolveDuplicates } from '../../../../src/app/assignments/results/duplicateHandIns.ts'
+import { withReceivedFiles } from '../../../../src/app/assignments/results/receivedFiles.ts'
+import { listStudents } from '../../../../src/app/assignments/results/studentList.ts'
+import type { ItemGrade, StudentGrade } from '../../../../src/assignments/grades.ts'
+import type { AssignmentItem } from '../../../../src/assignments/items.ts'
+import { idsOfItems, namesOfItems } from '../../../../src/engine/text/collections.ts'
+
+const QUESTION = { id: 'a', kind: 'question', keyStep: { at: '' } } as AssignmentItem
+const PERSONAL_PROBLEM = { id: 'a', kind: 'problem', keyStep: { at: '' } } as AssignmentItem
+const TWO_QUESTIONS = [QUESTION, { ...QUESTION, id: 'b' }]
+
+const CORRECT = { score: 1, answer: 'R = 5' }
+const wrong = (answer: string, mistake?: string) => ({ answer, ...(mistake && { mistake }) })
+
+function createStudent(id: string, ...grades: Partial<ItemGrade>[]): StudentGrade {
+  const items = grades.map((grade, i) => ({ id: 'ab'.charAt(i), score: 0, max: 1, reason: '', ...grade }))
+  return { id, file: `${id}.json`, score: items.reduce((sum, { score }) => sum + score, 0), max: items.length, items }
+}
+
+const createClass = (...grades: Partial<ItemGrade>[]) => grades.map((grade, i) => createStudent(`s${i}`, grade))
+
+describe('the summary of an item', () => {
+  const summarize = (item: AssignmentItem, ...grades: Partial<ItemGrade>[]) =>
+    summarizeClass([item], createClass(...grades)).items[0]
+
+  test('counts only full points as correct, and a missing answer as no wrong answer', () => {
+    const summary = summarize(QUESTION, CORRECT, {}, {}, {}, { score: 0.5, answer: 'x' }, wrong('y'), wrong('y'))
+    expect(summary).toMatchObject({
+      correctCount: 1,
+      unansweredCount: 3,
+      mostCommonWrong: { answer: 'y', isTied: false, students: [{ id: 's5' }, { id: 's6' }] },
+    })
+  })
+
+  test('groups personal numbers by the mistake, and never by the answer', () => {
+    const grades = [wrong('7'), wrong('7'), wrong('7'), wrong('4', 'Off by one.'), wrong('4', 'Off by one.')]
+    expect(summarize(PERSONAL_PROBLEM, ...grades)?.mostCommonWrong).toMatchObject({
+      answer: undefined,
+      mistake: 'Off by one.',
+      students: { length: 2 },
+    })
+  })
+
+  test('names no answer if the students with one mistake gave different answers', () => {
+    const summary = summarize(QUESTION, wrong('4', 'Too small.'), wrong('3', 'Too small.'))
+    expect(summary?.mostCommonWrong).toMatchObject({ answer: undefined, students: { length: 2 } })
+  })
+
+  test('reports a tie', () => {
+    expect(summarize(QUESTION, wrong('x'), wrong('y'))?.mostCommonWrong?.isTied).toBe(true)
+  })
+
+  test('rounds neither to 100% nor to 0%', () => {
+    expect([0, 1, 1500, 2999, 3000].map((count) => formatShare(count, 3000)).join()).toBe('0%,1%,50%,99%,100%')
+  })
+})
+
+describe('the headline', () => {
+  const describeStudents = (fileCount: number, ...students: StudentGrade[]) =>
+    Object.values(describeClass(summarizeClass(TWO_QUESTIONS, students), fileCount)).join('')
+  const [both, first, second] = [
+    createStudent('x', CORRECT, CORRECT),
+    createStudent('y', CORRECT, {}),
+    createStudent('z', {}, CORRECT),
+  ] as const
+
+  test('names the hardest item only if there is exactly one', () => {
+    expect(describeStudents(3, both, first)).toBe(
+      '2 of 3 files are graded: the mean score is 1.5 of 2, and item 2 is the hardest',
+    )
+    expect(describeStudents(3, both, first, second)).toBe('3 files are graded: the mean score is 1.33 of 2')
+  })
+
+  test('claims no mean without a class', () => {
+    expect(describeStudents(1, first)).toBe('1 file is graded: the score is 1 of 2')
+    expect(describeStudents(4)).toBe('No file is graded')
+  })
+})
+
+test('neither of two files with one ID counts until one is chosen, and a third file cancels the choice', () => {
+  const graded = [createStudent('s1', {}), createStudent('S1', CORRECT), createStudent('s2', {})]
+  const choices = new Map([['s1', { file: 'S1.json', candidateCount: 2 }]])
+  expect(idsOfItems(resolveDuplicates(graded, new Map()).students)).toEqual(['s2'])
+  expect(idsOfItems(resolveDuplicates(graded, choices).students)).toEqual(['S1', 's2'])
+  expect(idsOfItems(resolveDuplicates([...graded, createStudent(' s1', {})], choices).students)).toEqual(['s2'])
+})
+
+test('adding files skips those that were added before, and renames a changed file', () => {
+  const file = { name: 'work.json', content: 'first' }
+  const report = { file: 'report.pdf', reason: 'A PDF.' }
+  const before = { files: [file], unreadable: [report] }
+  const { files, unreadable } = withReceivedFiles(before, [file, report, { ...file, content: 'second' }])
+  expect(namesOfItems(files)).toEqual(['work.json', 'work (2).json'])
+  expect(unreadable).toEqual([report])
+})
+
+test('students are found by a part of their ID, and sorted by ID or score', () => {
+  const students = [createStudent('s10', {}), createStudent('S9', {}), createStudent('t1', CORRECT)]
+  expect(idsOfItems(listStudents(students, ' s', { by: 'id', isDescending: false }))).toEqual(['S9', 's10'])
+  expect(idsOfItems(listStudents(students, '', { by: 'score', isDescending: true }))).toEqual(['t1', 'S9', 's10'])
+})
