@@ -3,7 +3,7 @@ import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 export const HAND_IN_SCHEMA_VERSION = 'clusterscope-handin/1'
 
 /** The text of the chosen choice, so that the teacher can reorder the choices later. */
-export type QuestionAnswer = string
+type QuestionAnswer = string
 
 export interface ProblemAnswer {
   /** The seed of the problem that the student saw. The grader computes the seed itself, and only compares the two. */

@@ -14,8 +14,8 @@ const configOf = (scenario: Scenario) => scenario.config as MapReduceConfig
 
 /** Returns the source of the named functions of the first job, as the task's editor shows it. */
 export function readJobFunctions(scenario: Scenario, names: readonly string[]): Record<string, string> {
-  const job = fieldsOf(toEditableJobs(configOf(scenario)).jobs[0])
-  return Object.fromEntries(names.map((name) => [name, String(job[name] ?? '')]))
+  const job = fieldsOf<Record<string, string>>(toEditableJobs(configOf(scenario)).jobs[0])
+  return Object.fromEntries(names.map((name) => [name, job[name] ?? '']))
 }
 
 export function withJobFunctions(scenario: Scenario, functions: Readonly<Record<string, unknown>>): Scenario {

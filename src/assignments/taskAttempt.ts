@@ -84,7 +84,7 @@ const withSettings = (scenario: Scenario, values: Record<string, unknown>) =>
 const isSameValue = (a: unknown, b: unknown) => toCanonicalJson(a) === toCanonicalJson(b)
 
 /** Returns the index of a value among the setting's values, or -1. The player fills in the defaults of an object. */
-export const findOfferedValue = ({ name, values }: TaskSetting, scenario: Scenario, value: unknown): number =>
+const findOfferedValue = ({ name, values }: TaskSetting, scenario: Scenario, value: unknown): number =>
   values.findIndex(
     (offered) =>
       isSameValue(offered, value) ||

@@ -13,7 +13,7 @@ export function readPackageVersion(): string {
 }
 
 /** Returns the absolute path of a static file, such as `texts/declaration.txt`. */
-export const resolvePublicFile = (name: string): string => resolve(fileURLToPath(publicFolderUrl()), name)
+const resolvePublicFile = (name: string): string => resolve(fileURLToPath(publicFolderUrl()), name)
 
 /**
  * Returns the folder in which the user typed the command. `npm run` changes the working directory, and stores the
