@@ -269,6 +269,8 @@ export interface ItemGrade {
   readonly reason: string
   /** The student's answer in a few words, such as "Node 60" or "Not solved". Absent if there is no answer. */
   readonly answer?: string
+  /** Present only for an item without points, whose score cannot tell. */
+  readonly correct?: boolean
   /** For a wrong answer, the known mistake. Students who made the same mistake have the same text, whatever their numbers. */
   readonly mistake?: string
 }

@@ -32,6 +32,8 @@ export function formatGradescopeResults(assignment: LectureDocument, { students,
     score,
     max_score: max,
     output: reason,
+    // The reason names the correct answer, and students can submit again until the deadline.
+    visibility: 'after_published',
   }))
   const lines = [
     student

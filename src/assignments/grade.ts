@@ -156,7 +156,13 @@ async function gradeItem({ id, points }: AssignmentItem, handIn: HandIn, grade: 
   if (answer === undefined) return withoutPoints('No answer.')
   try {
     const { share, ...texts } = await grade(answer, handIn.student)
-    return { id, score: roundScore(points * share), max: points, ...texts }
+    return {
+      id,
+      score: roundScore(points * share),
+      max: points,
+      ...(points === 0 && { correct: share === 1 }),
+      ...texts,
+    }
   } catch (error) {
     return withoutPoints(`The answer cannot be graded: ${thrownErrorMessage(error)}`)
   }

@@ -22,9 +22,9 @@ export function gradeProblemAnswer(problem: PracticeProblem, answer: unknown, is
   if (!Array.isArray(written) || !written.every(isText)) return { share: 0, reason: DAMAGED_ANSWER_TEXT }
   if (seed !== problem.seed) {
     const reason = isPersonal
-      ? 'The answer is for other numbers than those that follow from this student ID.'
-      : 'The answer is for other numbers than those in the assignment. The problem may have been edited since.'
-    return { share: 0, answer: 'For other numbers', reason, mistake: reason }
+      ? 'This answer belongs to a problem with different numbers, perhaps that of another student ID.'
+      : 'This answer belongs to a problem with different numbers. The problem may have been edited since.'
+    return { share: 0, answer: 'Different numbers', reason, mistake: reason }
   }
   const entries = written.map((entry) => entry.slice(0, MAX_ENTRY_LENGTH))
   const values = parseStudentAnswers(problem, entries)

@@ -1,5 +1,5 @@
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
-import { findById, idsOfItems } from '../engine/text/collections.ts'
+import { findById } from '../engine/text/collections.ts'
 import type { ClassGrades } from './grades.ts'
 import { listAssignmentItems } from './items.ts'
 
@@ -16,13 +16,18 @@ function formatTextCell(text: string): string {
 
 /** Returns a table with one row for each student and one column for each item. */
 export function formatGradebookCsv(assignment: LectureDocument, { students }: ClassGrades): string {
-  const itemIds = idsOfItems(listAssignmentItems(assignment))
+  const columns = listAssignmentItems(assignment)
   const rows = students.map(({ id, score, max, items }) => [
     formatTextCell(id),
     score,
     max,
-    ...itemIds.map((itemId) => findById(items, itemId)?.score),
+    ...columns.map((item) => findById(items, item.id)?.score),
   ])
-  const header = ['Student ID', 'Score', 'Max', ...itemIds]
+  const header = [
+    'Student ID',
+    'Score',
+    'Max',
+    ...columns.map(({ stop }, i) => formatTextCell(`Item ${i + 1}: ${stop.title}`)),
+  ]
   return BYTE_ORDER_MARK + [header, ...rows].map((cells) => `${cells.join(',')}\r\n`).join('')
 }

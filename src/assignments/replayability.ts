@@ -20,7 +20,10 @@ export async function findAssignmentProblems(
 ): Promise<AssignmentProblem[]> {
   const items = listAssignmentItems(assignment)
   if (items.length === 0) return [{ reason: 'The assignment has no question, practice problem or task.' }]
-  const problems: AssignmentProblem[] = []
+  // A hand-in names a choice by its text.
+  const problems: AssignmentProblem[] = items
+    .filter(({ keyStep: { choices = [] } }) => new Set(choices.map(({ text }) => text)).size < choices.length)
+    .map(({ id }) => ({ itemId: id, reason: 'Two choices have the same text.' }))
   for (const item of items.filter(({ kind }) => kind === 'task')) {
     const reason = await explainWhyTaskCannotBeReplayed(item, options).catch(thrownErrorMessage)
     if (reason) problems.push({ itemId: item.id, reason })

@@ -5,7 +5,7 @@ import { MAX_HAND_IN_BYTES } from './parseHandIn.ts'
 import { isZipFile, listZipEntries, type ZipEntry } from './zipEntries.ts'
 
 /** The limits of a zip file, including the zip files in it. A student's own zip file must not use up the class's limit. */
-export const ZIP_LIMITS = { bytes: 200e6, nestedBytes: 10e6, entries: 50_000, depth: 3 } as const
+export const ZIP_LIMITS = { bytes: 200e6, nestedBytes: 10e6, entries: 50_000, nestedEntries: 5_000, depth: 3 } as const
 
 /** The data expands at most about 1,000 times, so a limit is never exceeded by more than about 1 MB. */
 const INFLATE_CHUNK_BYTES = 1024
@@ -16,6 +16,8 @@ const isSystemFile = (path: string): boolean =>
 
 /** Word and OpenDocument files are zip files with one of these entries. */
 const OFFICE_ENTRIES = ['[Content_Types].xml', 'mimetype']
+const OFFICE_FILE_NAME = /\.(?:docx|pptx|xlsx|od[tps]|pages)$/i
+const OFFICE_DOCUMENT_TEXT = 'This file is an Office document, not a hand-in.'
 
 type UnpackedFile = HandInFile | RejectedFile
 
@@ -42,17 +44,20 @@ async function unpackFile(file: HandInFile, depth: number, work: Unpacking): Pro
   const maxBytes = depth === 0 ? ZIP_LIMITS.bytes : ZIP_LIMITS.nestedBytes
   const tooLarge = refuse(`This zip file unpacks to more than ${maxBytes / 1e6} MB, which is the limit.`)
   if (depth > 0 && content.length > maxBytes) return tooLarge
+  const maxEntries = depth === 0 ? ZIP_LIMITS.entries : ZIP_LIMITS.nestedEntries
   const entries: ZipEntry[] = []
   try {
     for (const entry of listZipEntries(content)) {
-      if (work.entries + entries.push(entry) > ZIP_LIMITS.entries)
-        return refuse(`This zip file exceeds the limit of ${formatWithSeparators(ZIP_LIMITS.entries)} files.`)
+      const limit =
+        entries.push(entry) > maxEntries
+          ? maxEntries
+          : work.entries + entries.length > ZIP_LIMITS.entries && ZIP_LIMITS.entries
+      if (limit) return refuse(`This zip file exceeds the limit of ${formatWithSeparators(limit)} files.`)
     }
   } catch {
     return refuse('This zip file is cut off or damaged.')
   }
-  if (entries.some(({ path }) => OFFICE_ENTRIES.includes(path)))
-    return refuse('This file is an Office document, not a hand-in.')
+  if (entries.some(({ path }) => OFFICE_ENTRIES.includes(path))) return refuse(OFFICE_DOCUMENT_TEXT)
   work.entries += entries.length
   const bytesBefore = work.bytes
   const unpacked: UnpackedFile[][] = []
@@ -68,6 +73,8 @@ async function unpackFile(file: HandInFile, depth: number, work: Unpacking): Pro
 
 /** Counts the bytes that really come out, and stops as soon as they show that the file will be rejected. */
 function readEntry(name: string, { storage, data }: ZipEntry, work: Unpacking): UnpackedFile {
+  // The reports of a whole class would use up the limit before their entries could be read.
+  if (OFFICE_FILE_NAME.test(name)) return { file: name, reason: OFFICE_DOCUMENT_TEXT }
   if (storage === 'encrypted') return { file: name, reason: 'This file is protected by a password.' }
   if (storage === 'unsupported')
     return { file: name, reason: 'This file uses an unsupported compression method. Unpack the zip file yourself.' }

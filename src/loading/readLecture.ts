@@ -49,7 +49,7 @@ export async function readLecture(text: string, catalog: ContentAvailableToLectu
     ),
   )
   const errors = read.flat().flatMap((stop) => (Array.isArray(stop) ? stop : []))
-  errors.push(...findAnswersWithoutQuestion(file), ...findRepeatedIds(file))
+  errors.push(...(file.assignment ? [] : findAnswersWithoutQuestion(file)), ...findRepeatedIds(file))
   // An ID that followed from the title would change with it, and the hand-ins would no longer match.
   if (file.assignment && file.id === undefined)
     errors.push(createExpectedGotError('id', 'the ID of the assignment', undefined))

@@ -5,6 +5,7 @@ import { gradeHandIns } from '../../../src/assignments/grade.ts'
 import { formatGradebookCsv } from '../../../src/assignments/gradebookCsv.ts'
 import type { ProblemAnswer } from '../../../src/assignments/handIn.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
+import { findAssignmentProblems } from '../../../src/assignments/replayability.ts'
 import { ZIP_LIMITS } from '../../../src/assignments/unpackFiles.ts'
 import { type LectureDocument, type LectureStop, lectureToJsonValue } from '../../../src/engine/lecture/lecture.ts'
 import { createArray } from '../../../src/engine/text/collections.ts'
@@ -55,7 +56,7 @@ describe('scores', () => {
     const answers = await answersOf('ada')
     const { students } = await grade({ a: formatHandIn(' ADA ', answers), b: formatHandIn('bob', answers) })
     expect(students.map(({ score }) => score)).toEqual([4, 1])
-    expect(students[1].items[1].reason).toContain('other numbers')
+    expect(students[1].items[1].reason).toContain('different numbers')
   })
 
   test('a problem earns points for each part, and one mistake has one text for all numbers', async () => {
@@ -130,6 +131,20 @@ describe('files', () => {
       students: [{ id: 's1', score: 1 }],
       rejected: [{ file: 'bad', reason: containing(reason) }],
     })
+  })
+
+  test('the Word reports of a class do not count toward the limit of its zip file', async () => {
+    const report = zipSync({ '[Content_Types].xml': new Uint8Array(ZIP_LIMITS.nestedBytes - 1000) }, { level: 0 })
+    const reports = createArray(21, (i) => [`${i}/report.docx`, report])
+    const zip = zipSync({ ...Object.fromEntries(reports), 's1.json': handIn('s1') }, { level: 0 })
+    const { students, rejected } = await grade({ 'class.zip': zip })
+    expect(students).toMatchObject([{ id: 's1' }])
+    expect(rejected).toHaveLength(21)
+  })
+
+  test('a question with two equal choices cannot be handed out', async () => {
+    const assignment = createAssignment(question('twice', [CHOICES[0], { ...CHOICES[1], text: 'Yes' }]))
+    expect(await findAssignmentProblems(assignment, LOADING)).toMatchObject([{ itemId: 'twice' }])
   })
 
   test('two files with one ID are both rejected, and each names the other', async () => {
@@ -230,7 +245,7 @@ describe('exports', () => {
     ['12E3', '"=""12E3"""'],
   ])('the gradebook writes the ID %s as %s', async (id, cell) => {
     expect(formatGradebookCsv(ASSIGNMENT, await grade({ a: handIn(id) }))).toBe(
-      `\uFEFFStudent ID,Score,Max,fresh,fingers\r\n${cell},1,4,1,0\r\n`,
+      `\uFEFFStudent ID,Score,Max,Item 1: Question,Item 2: Finger table\r\n${cell},1,4,1,0\r\n`,
     )
   })
 
@@ -244,6 +259,7 @@ describe('exports', () => {
       score: 0,
       max_score: 3,
       output: 'No answer.',
+      visibility: 'after_published',
     })
   })
 

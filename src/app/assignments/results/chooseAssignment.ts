@@ -56,8 +56,8 @@ export async function chooseAssignmentFile(file: File): Promise<void> {
 
 /**
  * Chooses the assignment that most hand-ins name, unless some hand-in names the chosen one. A student could hand in an
- * assignment file with other answers, so a file is used only if the browser lacks the assignment and no other file has
- * it.
+ * assignment file with other answers, so a file is used only if the browser lacks the assignment, no other file has
+ * it, and it is not in a zip file of hand-ins.
  */
 export async function chooseAssignmentOfFiles(): Promise<void> {
   const { files, chosen } = useGrading.getState()
@@ -71,7 +71,9 @@ export async function chooseAssignmentOfFiles(): Promise<void> {
   }
   if (!chosen || (mostNamed !== undefined && !counts.has(chosen.lecture.id))) {
     const known = findById(listKnownAssignments(), mostNamed)
-    const [only, other] = found.filter(({ lecture }) => lecture.id === (mostNamed ?? lecture.id))
+    const [only, other] = found.filter(
+      ({ file, lecture }) => lecture.id === (mostNamed ?? lecture.id) && !/\.zip\//i.test(file.name),
+    )
     if (known) await chooseKnownAssignment(known, 'This assignment was chosen because the hand-ins name it.')
     else if (only && !other)
       choose({ lecture: only.lecture, note: `This assignment was read from the file ${only.file.name}.` })
@@ -79,5 +81,10 @@ export async function chooseAssignmentOfFiles(): Promise<void> {
   // The file of the chosen assignment is not a failed hand-in.
   const lecture = useGrading.getState().chosen?.lecture
   const own = new Set(found.filter((one) => isSameLecture(one.lecture, lecture)).map(({ file }) => file))
+  const otherVersion = found.find((one) => one.lecture.id === lecture?.id && !own.has(one.file))?.file.name
+  if (otherVersion) {
+    const advice = 'The scores do not use it. If it is your file, choose “Open an assignment file…”.'
+    showErrorNotice(`${otherVersion} is another version of this assignment`, [advice], NOTICE_UNTIL_PAGE_CHANGES)
+  }
   useGrading.setState((state) => ({ files: state.files.filter((file) => !own.has(file)) }))
 }

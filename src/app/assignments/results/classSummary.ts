@@ -32,7 +32,8 @@ export interface ClassSummary {
   readonly hardest: ItemSummary | undefined
 }
 
-export const hasFullPoints = ({ score, max, answer }: ItemGrade): boolean => answer !== undefined && score >= max
+export const hasFullPoints = ({ score, max, correct }: ItemGrade): boolean =>
+  max === 0 ? correct === true : score >= max
 
 export function summarizeClass(items: readonly AssignmentItem[], students: readonly StudentGrade[]): ClassSummary {
   const summaries = items.map((item, index) => summarizeItem(item, index + 1, students))

@@ -121,7 +121,8 @@ export function draftToLecture(draft: LectureDraft): LectureDocument {
         ...(isItem && { id }),
         ...keyStep,
         ...(!isItem && keyStep.points !== undefined && { points: undefined }),
-        ...(answer && !followsQuestion(section, id) && { answer: undefined }),
+        // The mark keeps an assignment's answer out of the students' copy, wherever the screen is.
+        ...(answer && !draft.assignment && !followsQuestion(section, id) && { answer: undefined }),
         ...(body?.list && { body: { ...body, list: withoutBlankLines(body.list) } }),
         ...(task?.hints?.length && { task: { ...task, hints: withoutBlankLines(task.hints) } }),
       }
