@@ -38,7 +38,7 @@ export function gradeProblemAnswer(problem: PracticeProblem, answer: unknown, is
   const entry = entries[i]?.trim()
   const sentences = [
     marks.length > 1 && `${correctCount} of ${marks.length} parts ${correctCount === 1 ? 'is' : 'are'} correct.`,
-    `${label}: the correct answer is ${formatStudentAnswer(expected)}, ${entry ? `not ${quoteUserInput(entry)}` : 'and you entered nothing'}.`,
+    `For “${label}”, the correct answer is ${formatStudentAnswer(expected)}, ${entry ? `not ${quoteUserInput(entry)}` : 'and you entered nothing'}.`,
     diagnosis,
   ]
   const mistake = diagnosis ?? `${entry ? 'Wrong' : 'No'} answer for “${label}”.`
@@ -49,8 +49,8 @@ export function gradeProblemAnswer(problem: PracticeProblem, answer: unknown, is
   }
 }
 
-/** Matches a number, a name such as w3, or the letter of a key, but no constant in a formula such as N + 1. */
-const PERSONAL_VALUE = /(?<!\b[A-Z] [+−] )\b[A-Za-z]?\d+(?:[.,]\d+)*|(?<=\b[Kk]ey )[a-z]\b/g
+/** Matches a number, a name such as w3, or the letter of a key, but no constant in a formula such as N + 1 or N/2. */
+const PERSONAL_VALUE = /(?<!\b[A-Z](?: [+−] |\/))\b[A-Za-z]?\d+(?:[.,]\d+)*|(?<=\b[Kk]ey )[a-z]\b/g
 
 /** Replaces the values of one student's problem by an ellipsis, so that the same mistake always has the same text. */
 const withoutPersonalValues = (sentence: string): string =>

@@ -2,13 +2,14 @@ import { evaluateTaskInRun, evaluateTaskOnPage, type TaskGoalVerdict } from '../
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { haveSameJsonText } from '../engine/text/canonical.ts'
+import { isNotUndefined } from '../engine/text/collections.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../page-models/resultCalculators.ts'
 import { cacheByIdentity } from '../protocols/collections.ts'
 import type { AnswerVerdict } from './grades.ts'
 import { createModelTaskAnswer } from './modelAnswers.ts'
-import { createTaskAttempt, type TaskAttempt } from './taskAttempt.ts'
+import { createTaskAttempt, readSetting, type TaskAttempt } from './taskAttempt.ts'
 import { RefusedAnswerError, type TaskSetup } from './taskSetup.ts'
 
 const notSolved = (reason: string, mistake = reason): AnswerVerdict => ({
@@ -43,13 +44,31 @@ async function gradeAttempt(setup: TaskSetup, attempt: TaskAttempt): Promise<Ans
   const missed = verdicts.filter(({ met }) => !met)
   const { says, reason } = missed.find((goal) => goal.reason) ?? missed[0] ?? {}
   if (says !== undefined) {
-    const goal = `Missed goal: ${says.replace(/(?<![.!?])$/, '.')}`
-    return reason ? notSolved(`${goal} ${reason}`, reason) : notSolved(goal)
+    const goal = `The attempt misses the goal “${says.replace(/\.$/, '')}”.`
+    return notSolved([describeAttempt(setup, attempt), goal, reason].filter(Boolean).join(' '), reason ?? goal)
   }
   if (scenario && task.hidden_input !== undefined && !(await matchesSolutionOnHiddenInput(setup, scenario)))
     // The reason quotes no output or error, because those would reveal the input.
     return notSolved('The functions meet the goals on the given input, but give a wrong output on a second input.')
   return { share: 1, answer: 'Solved', reason: 'Every goal is met.' }
+}
+
+const MAX_DESCRIBED_MOVES = 5
+
+/** Names the student's settings and moves, so that a teacher needs no replay to see them. */
+function describeAttempt({ task, scenario: original }: TaskSetup, { scenario }: TaskAttempt): string | undefined {
+  if (scenario === undefined) return undefined
+  const settings = (task.settings ?? []).map(({ name, label, values, names }) => {
+    const value = readSetting(scenario, name)
+    return `${label} = ${names?.[values.findIndex((offered) => haveSameJsonText(offered, value))] ?? JSON.stringify(value)}`
+  })
+  const moves = scenario.actions
+    .slice(original?.actions.length)
+    .map(({ do: verb, node, message }) =>
+      [verb, node, message && `message ${message}`].filter(isNotUndefined).join(' '),
+    )
+  const parts = [...settings, ...(moves.length > MAX_DESCRIBED_MOVES ? [`${moves.length} moves`] : moves)]
+  return parts.length === 0 ? undefined : `Attempt: ${parts.join(', ')}.`
 }
 
 /** Evaluates the goals as the task panel does. */

@@ -22,7 +22,7 @@ export const gradingPage = {
   search: byRole('searchbox', 'Find a student ID'),
   sortByScore: button('Score'),
   nextPage: button('Next'),
-  replay: byRole('link', /^Replay run/),
+  replay: byRole('link', /^(Replay|Show worked) run/),
   solution: byRole('link', /^Show solution/),
   rejected: byRole('region', 'Files that could not be graded'),
   duplicates: byRole('region', 'Students with several files'),

@@ -137,7 +137,7 @@ describe('a task with functions', () => {
   test('gives the author’s reason for a missed goal', async () => {
     const { mistake, reason } = await gradeTask(assignment, { functions: { map } })
     expect(mistake).toBe('Reduce gets the file names, but still adds them like numbers.')
-    expect(reason).toBe(`Missed goal: Reduce emits rose → ["A","C"]. ${mistake}`)
+    expect(reason).toBe(`The attempt misses the goal “Reduce emits rose → ["A","C"]”. ${mistake}`)
   })
 
   test.each(['if (k !== "blue") emit(k, files)', 'if (k === "secret") throw new Error(k); emit(k, files)'])(

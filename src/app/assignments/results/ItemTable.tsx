@@ -78,7 +78,7 @@ function ItemRow({ row, assignment, summary, filteredItemId, onFilter }: ItemTab
               onClick={() => onFilter(isFiltered ? undefined : item.id)}
             >
               <b>
-                <TextWithFormulas text={wrong.answer ?? 'Same mistake'} />
+                <TextWithFormulas text={wrong.answer ?? 'This mistake'} />
               </b>{' '}
               from {formatCountWithSeparators(wrong.students.length, 'student')}
               {wrong.isTied && ' (tied)'}

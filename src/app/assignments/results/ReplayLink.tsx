@@ -40,7 +40,7 @@ export function ReplayLink({ assignment, item, number, student, isExample }: Rep
   return (
     path && (
       <NewTabLink path={path} context={`item ${number} of ${student.id}`}>
-        {isExample ? 'Replay example' : 'Replay run'}
+        {item.kind === 'problem' ? 'Show worked run' : isExample ? 'Replay example' : 'Replay run'}
       </NewTabLink>
     )
   )

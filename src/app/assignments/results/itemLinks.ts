@@ -83,7 +83,7 @@ export async function describeSolution(
   if (item.kind === 'task') {
     const setup = await getTaskSetup(item)
     const path = await findPathOfAttempt(setup, await createModelTaskAnswer(setup), 'Sample solution')
-    return { answer: 'Every goal is met', path }
+    return { answer: 'See the solution', path }
   }
   return { answer: (item.keyStep.choices ?? []).flatMap(({ text, correct }) => (correct ? text : [])).join(' or ') }
 }

@@ -82,7 +82,7 @@ function describeSavedAnswer({ answer, meetsGoals, keyStep }: ItemOnScreen, isHi
       ? 'Your code is saved when you run it.'
       : 'You have no answer yet. Each attempt is saved.'
   if (meetsGoals === undefined) return 'Your answer is saved.'
-  if (!meetsGoals) return 'Your answer is saved, but it does not meet every goal.'
+  if (!meetsGoals) return 'Your answer is saved, but it earns points only if it meets every goal.'
   return isHidden
     ? 'Your saved answer meets every goal. It stays until another attempt meets them too.'
     : 'This attempt is saved as your answer.'

@@ -43,7 +43,7 @@ export function HandOutActions({ assignment, onAction }: { assignment: LectureDo
           <LinkRow
             Icon={Link}
             label="Copy the students’ link"
-            hint="It has no answers. After an edit, hand out a new link."
+            hint="It has no answers. Also save the teacher’s file, below."
             onClick={act(() => copyStudentLink(assignment, prepared))}
           />
           <LinkRow
