@@ -16,9 +16,8 @@ import { minOverItems } from '../engine/text/collections.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import { countRemainingChallengeMoves, describeAllowedChallengeActions } from '../narration/challengeMoves.ts'
 import { getLoadedProtocol, scenarioFormats } from '../narration/registry.ts'
-import { createFinishedRun } from '../narration/story/finishedRun.ts'
 import { listAllowedTaskMoves, mayTargetAllNodes } from './allowedTaskMoves.ts'
-import { DAMAGED_ANSWER_TEXT, findStepOfItem, type RunTaskSetup, recordScenario, refuseAnswer } from './taskSetup.ts'
+import { DAMAGED_ANSWER_TEXT, findStepOfItem, type RunTaskSetup, refuseAnswer } from './taskSetup.ts'
 
 /** Fields that only the author of a scenario can write. */
 export const AUTHOR_ONLY_ACTION_FIELDS = ['omitted', 'mark', 'mark_id']
@@ -57,36 +56,20 @@ function branchWith(start: Scenario, moves: readonly ScenarioAction[]): Scenario
   return { ...start, actions: [...actionsBeforeStep(start, fork), ...moves] }
 }
 
-/** Whether the move may be the wait that the player adds by itself if a run ends before a consequence shows. */
-function isAutomaticWait({ task, scenario }: RunTaskSetup, move: ScenarioAction): boolean {
-  const isOpenEnded = !scenario.allowed && canAppendActions(scenario)
-  return (
-    move.do === 'advance' &&
-    isOpenEnded &&
-    !listAllowedTaskMoves(task, scenario).some((action) => action.do === 'advance')
-  )
-}
-
-const canAppendActions = ({ goal, until_ms }: Scenario) => goal === undefined && until_ms === undefined
-
-function checkKindsOfMoves(setup: RunTaskSetup, moves: readonly ScenarioAction[]): void {
-  const { task, scenario } = setup
+function checkKindsOfMoves({ task, scenario }: RunTaskSetup, moves: readonly ScenarioAction[]): void {
   const allowed = listAllowedTaskMoves(task, scenario)
   const rule =
     allowed.length === 0 ? 'This task allows no moves.' : `You may only ${describeAllowedChallengeActions(allowed)}.`
   const mayTargetAll = mayTargetAllNodes(task)
-  const own = moves.filter((move) => !isAutomaticWait(setup, move))
-  for (const move of own) {
+  for (const move of moves) {
     if (countRemainingChallengeMoves(allowed, [move]) !== undefined && (move.node !== 'all' || mayTargetAll)) continue
     const target = typeof move.node === 'string' || typeof move.node === 'number' ? ` ${move.node}` : ''
     refuseAnswer(`The move ${quoteUserInput(move.do + target)} is not allowed. ${rule}`)
   }
-  if (countRemainingChallengeMoves(allowed, own) === undefined) refuseAnswer(`The answer has too many moves. ${rule}`)
-  const field = AUTHOR_ONLY_ACTION_FIELDS.find((name) => moves.some((move) => name in move))
-  if (field) refuseAnswer(describeForeignField(field))
+  if (countRemainingChallengeMoves(allowed, moves) === undefined) refuseAnswer(`The answer has too many moves. ${rule}`)
+  const field = [...AUTHOR_ONLY_ACTION_FIELDS, 'at_ms'].find((name) => moves.some((move) => name in move))
+  if (field) refuseAnswer(`A move has the field “${field}”, which a student cannot set.`)
 }
-
-const describeForeignField = (name: string) => `A move has the field “${name}”, which a student cannot set.`
 
 function checkTimesOfMoves(setup: RunTaskSetup, start: Scenario, moves: readonly ScenarioAction[]): void {
   const { item, scenario, step } = setup
@@ -94,30 +77,10 @@ function checkTimesOfMoves(setup: RunTaskSetup, start: Scenario, moves: readonly
   const shownStep = isEdited ? Math.min(step, findStepOfItem(item, start) ?? 0) : step
   // A screen that draws its message in flight lets the student act before the delivery.
   const firstStep = shownStep - (item.keyStep.in_flight ? 1 : 0)
-  for (const [i, move] of moves.entries()) {
-    const { at_step, at_ms } = move
-    const before = () => branchWith(start, moves.slice(0, i))
-    if (at_step === undefined && !canAppendActions(scenario)) refuseAnswer('A move does not say when it happens.')
-    if (at_step !== undefined && at_step < firstStep)
-      refuseAnswer('A move happens before the step at which the task starts.')
-    // The player gives a time only to a move at the very end of the run.
-    const isAtEnd = () => at_step === undefined && (isEdited || at_ms === findEndTime_ms(before()))
-    if (at_ms !== undefined && !isAtEnd()) refuseAnswer(describeForeignField('at_ms'))
-    if (isAutomaticWait(setup, move) && move.seconds !== findAutomaticWait_s(before(), scenario))
-      refuseAnswer('The move “advance” is not allowed in this task.')
+  for (const { at_step } of moves) {
+    if (at_step === undefined) refuseAnswer('A move does not say when it happens.')
+    if (at_step < firstStep) refuseAnswer('A move happens before the step at which the task starts.')
   }
-}
-
-function findEndTime_ms(scenario: Scenario): number {
-  const recording = recordScenario(scenario)
-  return Math.ceil(recording.frame(recording.length).now_us / 1000)
-}
-
-function findAutomaticWait_s(attempt: Scenario, original: Scenario): number | undefined {
-  const protocol = getLoadedProtocol(attempt.lab)
-  return protocol.story?.secondsUntilConsequence?.(
-    createFinishedRun(protocol, attempt, recordScenario(attempt), original),
-  )
 }
 
 function checkPreconditions(attempt: Scenario, moves: readonly ScenarioAction[]): void {
@@ -125,8 +88,7 @@ function checkPreconditions(attempt: Scenario, moves: readonly ScenarioAction[])
   const run = new ScenarioRun(protocol, attempt)
   let previousStep = -1
   for (const move of moves) {
-    const { at_step } = move
-    if (at_step === undefined) continue
+    const { at_step = 0 } = move
     if (at_step < previousStep) refuseAnswer('The moves are not in the order of their steps.')
     previousStep = at_step
     run.toEnd(Math.min(at_step, recordingStepLimit(protocol)))

@@ -11,6 +11,7 @@ import { loadTaskSetup, type RunTaskSetup } from '../../../src/assignments/taskS
 import type { LectureDocument } from '../../../src/engine/lecture/lecture.ts'
 import { evaluateTaskInRun, withTaskSettings } from '../../../src/engine/lecture/task.ts'
 import { recordingStepLimit } from '../../../src/engine/record/recordingStepLimit.ts'
+import { useCurrentLectureStopStore } from '../../../src/store/presentedStop.ts'
 import { userActionsInBranch } from '../../../src/store/session/allowedMoves.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
@@ -61,6 +62,8 @@ describe('the grader agrees with the player', () => {
   test.each(stops)('$id, after each move and each setting', async (stop) => {
     const assignment = createAssignment(stop)
     const setup = await loadSetup(assignment)
+    const task = { ...setup.task, allowed: listAllowedTaskMoves(setup.task, setup.scenario) }
+    useCurrentLectureStopStore.setState({ task: { ...setup.item.keyStep, task } })
     await session().open(setup.scenario, { builtIn: undefined }, { cursor: setup.step })
     for (const { at_step = 0, ...move } of (await createModelAnswer(assignment)).moves ?? []) {
       await recordedRun()
@@ -97,6 +100,8 @@ describe('an answer that the task does not offer earns nothing', () => {
     ['repair-the-ring', { moves: [{ do: 'stabilize', node: 'all', at_step: 20 }] }, /“stabilize all” is not allowed/],
     ['a-lookup-with-fingers', { moves: [{ do: 'lookup', from: 16, key: 1, at_step: 5 }] }, /node|Node/],
     ['a-lookup-with-fingers', { moves: [{ do: 'advance', seconds: 9 }] }, /“advance” is not allowed/],
+    ['a-lookup-with-fingers', { moves: [{ do: 'lookup', from: 8, key: 1 }] }, /does not say when/],
+    ['a-lookup-with-fingers', { moves: [{ do: 'lookup', from: 8, key: 1, at_ms: 0 }] }, /“at_ms”/],
     ['five-replicas', { moves: [crash('N1')] }, /allows no moves/],
     ['five-replicas', { settings: { r: 4, w: 5 } }, /does not offer the setting “w”/],
     ['five-replicas', { settings: JSON.parse('{"__proto__": 1}') }, /does not offer the setting “__proto__”/],
