@@ -10,7 +10,7 @@ import type { PracticeProblem } from '../problems/problem.ts'
 import { createBoundedCache, getOrCompute, getOwnPropertyValue, sumOfField } from '../protocols/collections.ts'
 import { gradeProblemAnswer, loadProblemGenerator } from './gradeProblem.ts'
 import type { AnswerVerdict, ClassGrades, HandInFile, ItemGrade, RejectedFile, StudentGrade } from './grades.ts'
-import { describeReplayError, gradeTaskAnswer } from './gradeTask.ts'
+import { gradeTaskAnswer } from './gradeTask.ts'
 import type { HandIn } from './handIn.ts'
 import {
   type AssignmentItem,
@@ -20,7 +20,6 @@ import {
   normalizeStudentId,
 } from './items.ts'
 import { MAX_NOTES, parseHandIn } from './parseHandIn.ts'
-import { createTaskAttempt, type TaskAttempt } from './taskAttempt.ts'
 import { DAMAGED_ANSWER_TEXT, loadTaskSetup, type ScenarioLoadingOption } from './taskSetup.ts'
 import { unpackFiles } from './unpackFiles.ts'
 
@@ -179,21 +178,4 @@ function summarizeStudent({ file, handIn, notes: fileNotes }: ParsedFile, items:
   const score = roundScore(sumOfField(items, 'score'))
   const max = roundScore(sumOfField(items, 'max'))
   return { id: handIn.student, score, max, items, file, ...(notes.length > 0 && { notes }) }
-}
-
-/**
- * Returns the run or the page's URL state that a student's answer to a task leads to, or the reason why the grader
- * refuses the answer. `step` is the step at which the task starts in the teacher's scenario.
- */
-export async function applyTaskAnswer(
-  item: AssignmentItem,
-  answer: unknown,
-  options: ScenarioLoadingOption,
-): Promise<({ ok: true; step: number } & TaskAttempt) | { ok: false; reason: string }> {
-  const setup = await loadTaskSetup(item, options)
-  try {
-    return { ok: true, step: setup.step, ...(await createTaskAttempt(setup, answer)) }
-  } catch (error) {
-    return { ok: false, reason: describeReplayError(error) }
-  }
 }

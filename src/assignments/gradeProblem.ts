@@ -9,7 +9,7 @@ import type { AssignmentItem } from './items.ts'
 import { DAMAGED_ANSWER_TEXT } from './taskSetup.ts'
 
 /** No right entry comes near this length, and the parser's patterns are slow on very long text. */
-const MAX_ENTRY_LENGTH = 500
+export const MAX_ENTRY_LENGTH = 500
 
 export const loadProblemGenerator = ({ stop }: AssignmentItem) =>
   (findById(PROBLEM_TYPES, stop.practice) as ProblemType).load()

@@ -2,6 +2,8 @@ import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 
 export const HAND_IN_SCHEMA_VERSION = 'clusterscope-handin/1'
 
+export const MAX_STUDENT_ID_LENGTH = 100
+
 /** The text of the chosen choice, so that the teacher can reorder the choices later. */
 type QuestionAnswer = string
 

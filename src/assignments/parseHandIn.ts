@@ -3,10 +3,9 @@ import { isObject } from '../engine/scenario/schemaHelpers.ts'
 import { decodeTextFile } from '../engine/text/decode.ts'
 import { fieldsOf } from '../engine/text/fields.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
-import { HAND_IN_SCHEMA_VERSION, type HandIn } from './handIn.ts'
+import { HAND_IN_SCHEMA_VERSION, type HandIn, MAX_STUDENT_ID_LENGTH } from './handIn.ts'
 
 export const MAX_HAND_IN_BYTES = 1_000_000
-const MAX_STUDENT_ID_LENGTH = 100
 /** A file may have thousands of unknown fields. */
 export const MAX_NOTES = 10
 

@@ -1,12 +1,11 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest'
 import { listAllowedTaskMoves } from '../../../src/assignments/allowedTaskMoves.ts'
-import { applyTaskAnswer } from '../../../src/assignments/grade.ts'
 import type { TaskAnswer } from '../../../src/assignments/handIn.ts'
 import { listAssignmentItems } from '../../../src/assignments/items.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
 import { findAssignmentProblems } from '../../../src/assignments/replayability.ts'
-import { readSetting } from '../../../src/assignments/taskAttempt.ts'
+import { createTaskAttempt, readSetting } from '../../../src/assignments/taskAttempt.ts'
 import { loadTaskSetup, type RunTaskSetup } from '../../../src/assignments/taskSetup.ts'
 import type { LectureDocument } from '../../../src/engine/lecture/lecture.ts'
 import { evaluateTaskInRun, withTaskSettings } from '../../../src/engine/lecture/task.ts'
@@ -125,10 +124,10 @@ test('without a list of moves, a task allows the faults of its solution and many
 })
 
 test('a replay gets the scenario with the student’s changes, or the reason for a refusal', async () => {
-  const [item] = listAssignmentItems(createTaskAssignment('five-replicas'))
-  const apply = (r: number) => applyTaskAnswer(item, { settings: { r } }, LOADING)
-  expect(await apply(5)).toMatchObject({ ok: true, scenario: { config: { r: 5 } } })
-  expect(await apply(6)).toEqual({ ok: false, reason: expect.stringContaining('does not offer') })
+  const setup = await loadSetup(createTaskAssignment('five-replicas'))
+  const apply = (r: number) => createTaskAttempt(setup, { settings: { r } })
+  expect(await apply(5)).toMatchObject({ scenario: { config: { r: 5 } } })
+  await expect(apply(6)).rejects.toThrow('does not offer')
 })
 
 describe('a task with functions', () => {

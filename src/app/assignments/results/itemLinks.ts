@@ -1,30 +1,19 @@
-import { loadProblemGenerator } from '../../../assignments/gradeProblem.ts'
+import { loadProblemGenerator, MAX_ENTRY_LENGTH } from '../../../assignments/gradeProblem.ts'
 import type { HandIn } from '../../../assignments/handIn.ts'
 import { type AssignmentItem, getSeedOfProblem, hasPersonalNumbers } from '../../../assignments/items.ts'
 import { createModelTaskAnswer } from '../../../assignments/modelAnswers.ts'
 import { createTaskAttempt } from '../../../assignments/taskAttempt.ts'
-import { loadTaskSetup, type TaskSetup } from '../../../assignments/taskSetup.ts'
+import type { TaskSetup } from '../../../assignments/taskSetup.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswers } from '../../../problems/marking.ts'
 import type { PracticeProblem } from '../../../problems/problem.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { formatLink } from '../../../store/url/link.ts'
-import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
 import { findUrlOfStepThatExplainsAnswer } from '../../practice/partStepPath.ts'
+import { getTaskSetup } from '../getTaskSetup.ts'
 
 const MAX_TITLE_LENGTH = 120
-/** The parser is slow on very long text, and no correct entry comes near this length. */
-const MAX_ENTRY_LENGTH = 500
-
-/** A setup simulates the task's run, and every student's link needs the same one. */
-const taskSetups = new WeakMap<AssignmentItem, Promise<TaskSetup>>()
-
-function getTaskSetup(item: AssignmentItem): Promise<TaskSetup> {
-  const setup = taskSetups.get(item) ?? loadTaskSetup(item, { loadScenario: loadScenarioOfLectureStop })
-  taskSetups.set(item, setup)
-  return setup
-}
 
 /** Rejects if the grader refuses the answer. A run with moves opens at the step where the task starts. */
 async function findPathOfAttempt(setup: TaskSetup, answer: unknown, author: string): Promise<string | undefined> {

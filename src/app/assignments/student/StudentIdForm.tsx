@@ -1,12 +1,11 @@
 import { type FormEvent, useId, useState } from 'react'
+import { MAX_STUDENT_ID_LENGTH } from '../../../assignments/handIn.ts'
 import { hasPersonalNumbers, listAssignmentItems } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { addMissingAnswers } from './itemAnswers.ts'
 import styles from './StudentAssignmentPage.module.css'
 import { readWork, setStudentId } from './studentWork.ts'
-
-const MAX_STUDENT_ID_LENGTH = 100
 
 interface StudentIdFormProps {
   readonly assignment: LectureDocument

@@ -1,10 +1,9 @@
 import { formatCount } from '../../../engine/text/plural.ts'
+import { ITEM_KIND_LABELS } from '../teacher/itemText.ts'
 import type { StudentItem } from './itemAnswers.ts'
 
-const KIND_NAMES = { question: 'Question', problem: 'Problem', task: 'Task' } as const
-
 export const formatItemKind = ({ kind, points }: StudentItem): string =>
-  `${KIND_NAMES[kind]} · ${formatCount(points, 'point')}`
+  `${ITEM_KIND_LABELS[kind]} · ${formatCount(points, 'point')}`
 
 export const formatItemTitle = ({ number, stop }: StudentItem): string => `${number}. ${stop.title}`
 

@@ -2,23 +2,16 @@ import { describeReplayError, evaluateAttempt } from '../../../assignments/grade
 import type { TaskAnswer } from '../../../assignments/handIn.ts'
 import type { AssignmentItem } from '../../../assignments/items.ts'
 import { createTaskAttempt, readSetting } from '../../../assignments/taskAttempt.ts'
-import { loadTaskSetup, type TaskSetup } from '../../../assignments/taskSetup.ts'
-import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { TaskSetup } from '../../../assignments/taskSetup.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { createRecord, namesOfItems } from '../../../engine/text/collections.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
-import { getOrCompute } from '../../../protocols/collections.ts'
 import { BranchTree } from '../../../store/session/branchTree.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
 import { mainView, showPageInMainView } from '../../../store/view.ts'
-import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
 import { openScenario } from '../../routing/openScenario.ts'
-
-const setups = new WeakMap<LectureKeyStep, Promise<TaskSetup>>()
-
-const loadSetup = (item: AssignmentItem) =>
-  getOrCompute(setups, item.keyStep, () => loadTaskSetup(item, { loadScenario: loadScenarioOfLectureStop }))
+import { getTaskSetup } from '../getTaskSetup.ts'
 
 /** Returns the answer that a student's run amounts to. Changes that the task does not offer are left out. */
 export async function readAnswerFromRun({ stop, keyStep }: AssignmentItem, run: LoadedRun): Promise<TaskAnswer> {
@@ -55,7 +48,7 @@ export interface TaskReplay {
 /** Runs an answer as the grader will, so that a student is never told of a success that earns no points. */
 export async function replayTaskAnswer(item: AssignmentItem, answer: TaskAnswer): Promise<TaskReplay> {
   try {
-    const setup = await loadSetup(item)
+    const setup = await getTaskSetup(item)
     const attempt = await createTaskAttempt(setup, answer)
     if (attempt.scenario) {
       const controller = new AbortController()
