@@ -123,6 +123,29 @@ test('a solved task outlasts Try again and a worse attempt, and a forbidden move
   expect(Object.values(answers)).toEqual([{ settings: { r: 4 } }])
 })
 
+test('the overview checks an answer again after the task changes, and after it comes from a file', async ({ page }) => {
+  await startAssignment(page)
+  await openItem(page, SETTING)
+  await student.settingValue(task.panel(page), '4').click()
+  await expect(student.savedTask(page, 'met')).toBeVisible()
+  const handedIn = await handIn(page)
+  const status = student.items(page).nth(SETTING)
+  await expect(status).toHaveText(student.status.met)
+  const edited = structuredClone(copy)
+  const [setting] = listAssignmentItems(edited)[SETTING]?.keyStep.task?.settings ?? []
+  Object.assign(setting ?? {}, { values: [1, 2, 3, 5] })
+  await openLectureFile(page, edited)
+  await expect(status).toHaveText(student.status.missed)
+
+  await page.evaluate(() => [localStorage, sessionStorage].map((storage) => storage.clear()))
+  await page.goto('about:blank')
+  await openLectureFile(page, edited)
+  await openHandIn(page, handedIn)
+  await expect(status).toHaveText(student.status.missed)
+  await openLectureFile(page, copy)
+  await expect(status).toHaveText(student.status.met)
+})
+
 test('the ID comes first, and another ID changes the personal problem without losing any work', async ({ page }) => {
   await openLectureFile(page, copy)
   await student.items(page).first().click()

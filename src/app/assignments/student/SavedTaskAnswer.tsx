@@ -52,9 +52,11 @@ function AnswerOfItem({ item, attempt, looksSolved }: SavedTaskAnswerProps & { i
     const { lecture } = useLecture.getState()
     const answer = typeof attempt === 'string' ? { at: attempt } : await readAnswerFromRun(item, attempt)
     const { meetsGoals, refusal } = await replayTaskAnswer(item, answer)
+    const stored = lecture && findItemOfScreen(lecture, item.screen)
+    const wasSolved =
+      stored?.answer && (stored.meetsGoals ?? (await replayTaskAnswer(item, stored.answer as TaskAnswer)).meetsGoals)
     if (count !== changeCount.current) return
     setReplayed({ version, answer, meetsGoals, refusal })
-    const wasSolved = lecture && findItemOfScreen(lecture, item.screen)?.meetsGoals
     // Only the teacher's file can tell for sure which settings of a page are offered.
     if (meetsGoals || (!wasSolved && (refusal === undefined || answer.at !== undefined))) item.save(answer, meetsGoals)
   })

@@ -27,6 +27,7 @@ import {
   useWorkRevision,
   watchWorkInOtherTabs,
 } from './studentWork.ts'
+import { useTaskVerdicts } from './useTaskVerdicts.ts'
 
 /** The overview of a students' copy: the student's ID, the items, and "Hand in". `id` is the URL path of the page. */
 export function StudentAssignmentPage({ id, assignment }: { id: string; assignment: LectureDocument }) {
@@ -36,6 +37,7 @@ export function StudentAssignmentPage({ id, assignment }: { id: string; assignme
   useEffect(() => {
     if (studentId !== undefined) rememberAssignmentPath(assignment.id, id)
   }, [assignment, id, studentId])
+  useTaskVerdicts(assignment, studentId)
   const [dialog, setDialog] = useState<'changeId' | 'handIn'>()
   const closeDialog = () => setDialog(undefined)
   const { conflict } = useHandInConflict()

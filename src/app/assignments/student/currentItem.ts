@@ -5,7 +5,7 @@ import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../.
 import { findKeyStepOfScreen } from '../../lecture/lectureScreens.ts'
 import { useLecture } from '../../lecture/lectureStore.ts'
 import { listStudentItems, type StudentItem } from './itemAnswers.ts'
-import { readStudentId, saveAnswers, useWorkRevision } from './studentWork.ts'
+import { readStudentId, saveAnswers, saveVerdict, useWorkRevision } from './studentWork.ts'
 
 export interface ItemOnScreen extends StudentItem {
   /** The seed of the student's problem, if the item is a problem. */
@@ -23,13 +23,10 @@ export function findItemOfScreen(lecture: LectureDocument, screen: LectureScreen
     item && {
       ...item,
       seed: getSeedOfProblem(lecture.id, item, studentId),
-      save: (answer, meetsGoals) =>
-        saveAnswers(
-          lecture.id,
-          studentId,
-          { [item.id]: answer },
-          meetsGoals === undefined ? {} : { [item.id]: meetsGoals },
-        ),
+      save(answer, meetsGoals) {
+        saveAnswers(lecture.id, studentId, { [item.id]: answer })
+        if (meetsGoals !== undefined) saveVerdict(lecture.id, studentId, item, meetsGoals)
+      },
     }
   )
 }

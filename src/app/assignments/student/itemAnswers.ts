@@ -3,7 +3,7 @@ import type { ItemAnswer } from '../../../assignments/handIn.ts'
 import { type AssignmentItem, getSeedOfProblem, listAssignmentItems } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
-import { readWork, saveAnswers } from './studentWork.ts'
+import { getVersionOfStop, readWork, saveAnswers } from './studentWork.ts'
 
 const problemAnswerSchema = v.object({ seed: v.number(), entries: v.array(v.string()) })
 
@@ -18,7 +18,7 @@ const taskAnswerSchema = v.object({
 export interface StudentItem extends AssignmentItem {
   readonly number: number
   readonly answer: ItemAnswer | undefined
-  /** Undefined unless the item is a task, and the player has run its answer. */
+  /** Undefined unless the item is a task, and the player has run its answer on this version of the task. */
   readonly meetsGoals: boolean | undefined
 }
 
@@ -39,7 +39,7 @@ export function listStudentItems(
     ...item,
     number: i + 1,
     answer: parseItemAnswer(assignment.id, studentId, item, answers[item.id]),
-    meetsGoals: Object.hasOwn(meetsGoals, item.id) ? meetsGoals[item.id] : undefined,
+    meetsGoals: meetsGoals[item.id]?.[getVersionOfStop(item.stop)],
   }))
 }
 
@@ -59,7 +59,6 @@ export function addMissingAnswers(
   const offered = listStudentItems(assignment, studentId, added).filter(({ answer }) => answer !== undefined)
   const findOwnAnswer = ({ number }: StudentItem) => own[number - 1]?.answer
   const missing = offered.filter((item) => findOwnAnswer(item) === undefined)
-  const verdicts = missing.flatMap(({ id, meetsGoals }) => (meetsGoals === undefined ? [] : [[id, meetsGoals]]))
-  saveAnswers(assignment.id, studentId, toAnswersById(missing), Object.fromEntries(verdicts))
+  saveAnswers(assignment.id, studentId, toAnswersById(missing))
   return offered.filter((item) => !haveSameJsonText(findOwnAnswer(item) ?? item.answer, item.answer))
 }

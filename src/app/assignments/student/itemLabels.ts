@@ -7,14 +7,15 @@ export const formatItemKind = ({ kind, points }: StudentItem): string =>
 
 export const formatItemTitle = ({ number, stop }: StudentItem): string => `${number}. ${stop.title}`
 
-export const isItemDone = ({ answer, meetsGoals }: StudentItem): boolean =>
-  answer !== undefined && meetsGoals !== false && !hasEmptyEntry(answer)
+export const isItemDone = ({ kind, answer, meetsGoals }: StudentItem): boolean =>
+  answer !== undefined && (kind === 'task' ? meetsGoals === true : !hasEmptyEntry(answer))
 
 const hasEmptyEntry = (answer: StudentItem['answer']): boolean =>
   typeof answer === 'object' && 'entries' in answer && answer.entries.some((entry) => entry.trim() === '')
 
-export function describeItemStatus({ answer, meetsGoals }: StudentItem): string {
+export function describeItemStatus({ kind, answer, meetsGoals }: StudentItem): string {
   if (answer === undefined) return 'Not answered'
   if (meetsGoals !== undefined) return meetsGoals ? 'Goals met' : 'Goals not met'
+  if (kind === 'task') return 'Checking…'
   return hasEmptyEntry(answer) ? 'Partly answered' : 'Answered'
 }

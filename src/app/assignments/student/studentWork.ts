@@ -1,14 +1,17 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
 import type { ItemAnswer } from '../../../assignments/handIn.ts'
-import { normalizeStudentId } from '../../../assignments/items.ts'
+import { type AssignmentItem, normalizeStudentId } from '../../../assignments/items.ts'
+import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import { fnv1aHash } from '../../../engine/text/fnv1aHash.ts'
+import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { DraftStore } from '../../../store/drafts/DraftStore.ts'
 
 const workSchema = v.object({
   /** By item ID. The answer to an item that the teacher has removed stays, because the item may return. */
   answers: v.record(v.string(), v.unknown()),
-  /** By item ID, whether the answer to a task met every goal when the player last ran it. */
-  meetsGoals: v.record(v.string(), v.boolean()),
+  /** By item ID and version of the task, whether the answer met every goal. Two tabs may show different versions. */
+  meetsGoals: v.record(v.string(), v.record(v.string(), v.boolean())),
 })
 
 export type StudentWork = v.InferOutput<typeof workSchema>
@@ -52,22 +55,36 @@ export const readWork = (assignmentId: string, studentId: string): StudentWork =
 export const isWorkUnsaved = (assignmentId: string, studentId: string): boolean =>
   works.isUnsaved(formatWorkId(assignmentId, studentId))
 
+function updateWork(assignmentId: string, studentId: string, change: (old: StudentWork) => Partial<StudentWork>): void {
+  const old = readWork(assignmentId, studentId)
+  works.write(formatWorkId(assignmentId, studentId), { ...old, ...change(old) }, true, STORAGE_NOTICE)
+  announceWorkChange()
+}
+
 /** Replaces some answers, and keeps the others. */
-export function saveAnswers(
+export const saveAnswers = (
   assignmentId: string,
   studentId: string,
   answers: Readonly<Record<string, ItemAnswer>>,
-  meetsGoals: StudentWork['meetsGoals'] = {},
-): void {
-  const old = readWork(assignmentId, studentId)
-  const stillTrue = Object.entries(old.meetsGoals).filter(([id]) => !Object.hasOwn(answers, id))
-  const work = {
+): void =>
+  updateWork(assignmentId, studentId, (old) => ({
     answers: { ...old.answers, ...answers },
-    meetsGoals: { ...Object.fromEntries(stillTrue), ...meetsGoals },
-  }
-  works.write(formatWorkId(assignmentId, studentId), work, true, STORAGE_NOTICE)
-  announceWorkChange()
-}
+    meetsGoals: Object.fromEntries(Object.entries(old.meetsGoals).filter(([id]) => !Object.hasOwn(answers, id))),
+  }))
+
+/** Changes whenever the teacher edits the stop, which holds the task and its scenario. */
+export const getVersionOfStop = cacheByIdentity((stop: LectureStop): string => String(fnv1aHash(JSON.stringify(stop))))
+
+/** Stores whether the saved answer meets every goal of this version of the task. */
+export const saveVerdict = (
+  assignmentId: string,
+  studentId: string,
+  { id, stop }: AssignmentItem,
+  isMet: boolean,
+): void =>
+  updateWork(assignmentId, studentId, ({ meetsGoals }) => ({
+    meetsGoals: { ...meetsGoals, [id]: { ...meetsGoals[id], [getVersionOfStop(stop)]: isMet } },
+  }))
 
 /** Stores the URL path of the version that was opened last, so that a hand-in can lead back to its assignment. */
 export const rememberAssignmentPath = (assignmentId: string, path: string): void =>
