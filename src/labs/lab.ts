@@ -15,6 +15,10 @@ import type { LabLessons } from './lesson.ts'
 export interface TaskCodeEditorProps {
   readonly opened: LoadedRun
   readonly functions: readonly string[]
+  /** The stored text of the editor, by function name. It outlasts a change of the run. */
+  readonly typedCode?: Readonly<Record<string, string>> | undefined
+  /** If set, the caller stores the text and passes it back as `typedCode`. */
+  readonly onType?: ((code: Readonly<Record<string, string>>) => void) | undefined
 }
 
 /** A menu entry for a file in `public/scenarios`. All fields except `name` and `group` are copied from that file. */

@@ -146,6 +146,32 @@ test('the overview checks an answer again after the task changes, and after it c
   await expect(status).toHaveText(student.status.met)
 })
 
+test('code with an error outlasts a reload and another item, but is not handed in', async ({ page }) => {
+  const panel = task.panel(page)
+  const map = task.code(panel, 'map')
+  const [working, broken] = ['(file, line) => { emit(line, 1) }', '(file, line) => { emit(line']
+  await startAssignment(page)
+  await openItem(page, FUNCTIONS)
+  await map.fill(broken)
+  await page.reload()
+  await expect(map).toHaveText(broken)
+  await map.fill(working)
+  await task.runFunctions(panel).click()
+  await expect(student.savedTask(panel, 'missed')).toBeVisible()
+  await expect(student.showSavedAnswer(panel)).toHaveCount(0)
+  await map.fill(broken)
+  await task.runFunctions(panel).click()
+  await expect(panel.getByRole('alert')).toBeVisible()
+  const { answers } = JSON.parse(String((await handIn(page)).content))
+  expect(Object.values(answers)).toMatchObject([{ functions: { map: working } }])
+  await openItem(page, QUESTION)
+  await openItem(page, FUNCTIONS)
+  await expect(task.tryAgain(panel)).toBeVisible()
+  await expect(map).toHaveText(broken)
+  await student.showSavedAnswer(panel).click()
+  await expect(map).toHaveText(working)
+})
+
 test('the ID comes first, and another ID changes the personal problem without losing any work', async ({ page }) => {
   await openLectureFile(page, copy)
   await student.items(page).first().click()

@@ -63,8 +63,14 @@ function AnswerOfItem({ item, attempt, looksSolved }: SavedTaskAnswerProps & { i
   // biome-ignore lint/correctness/useExhaustiveDependencies: a step through the same run is no new attempt
   useEffect(() => void onAttempt(), [version])
 
+  function showSavedAnswer(): void {
+    if (item.typedCode) item.saveTypedCode(undefined)
+    void restore()
+  }
+
   const isSavedAnswerHidden =
-    saved !== undefined && (attempt === undefined || (latest && !haveSameJsonText(latest.answer, saved)))
+    saved !== undefined &&
+    (attempt === undefined || hasOtherCode(item) || (latest && !haveSameJsonText(latest.answer, saved)))
   const usesOtherChanges = looksSolved && latest?.meetsGoals === false
   const warning = latest?.refusal ?? (usesOtherChanges && 'It needs a change that this task does not offer.')
   return (
@@ -73,16 +79,21 @@ function AnswerOfItem({ item, attempt, looksSolved }: SavedTaskAnswerProps & { i
         {warning && <p className={styles.warning}>This attempt does not count. {warning}</p>}
         <p>{describeSavedAnswer(item, isSavedAnswerHidden === true)}</p>
       </div>
-      {isSavedAnswerHidden && <Button onClick={() => void restore()}>Show my saved answer</Button>}
+      {isSavedAnswerHidden && <Button onClick={showSavedAnswer}>Show my saved answer</Button>}
     </div>
   )
 }
 
-function describeSavedAnswer({ answer, meetsGoals, keyStep }: ItemOnScreen, isHidden: boolean): string {
-  if (answer === undefined)
-    return keyStep.task?.functions
-      ? 'Your code is saved when you run it.'
-      : 'You have no answer yet. Each attempt is saved.'
+const hasOtherCode = ({ typedCode = {}, answer }: ItemOnScreen): boolean =>
+  Object.entries(typedCode).some(
+    ([name, code]) => code.trim() !== (answer as TaskAnswer | undefined)?.functions?.[name]?.trim(),
+  )
+
+function describeSavedAnswer(item: ItemOnScreen, isHidden: boolean): string {
+  const { answer, meetsGoals, keyStep } = item
+  if (keyStep.task?.functions && (answer === undefined || (hasOtherCode(item) && !meetsGoals)))
+    return 'Your code is saved as you type. It becomes your answer when it runs without an error.'
+  if (answer === undefined) return 'You have no answer yet. Each attempt is saved.'
   if (meetsGoals === undefined) return 'Your answer is saved.'
   if (!meetsGoals) return 'Your answer is saved, but it earns points only if it meets every goal.'
   return isHidden

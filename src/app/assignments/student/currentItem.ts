@@ -5,12 +5,14 @@ import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../.
 import { findKeyStepOfScreen } from '../../lecture/lectureScreens.ts'
 import { useLecture } from '../../lecture/lectureStore.ts'
 import { listStudentItems, type StudentItem } from './itemAnswers.ts'
-import { readStudentId, saveAnswers, saveVerdict, useWorkRevision } from './studentWork.ts'
+import { readStudentId, saveAnswers, saveTypedCode, saveVerdict, useWorkRevision } from './studentWork.ts'
 
 export interface ItemOnScreen extends StudentItem {
   /** The seed of the student's problem, if the item is a problem. */
   readonly seed: number
   save(answer: ItemAnswer, meetsGoals?: boolean): void
+  /** Undefined discards the typed code, so that the editor shows the functions of the run. */
+  saveTypedCode(code: StudentItem['typedCode']): void
 }
 
 /** Returns undefined unless the screen is an item of a students' copy. */
@@ -27,6 +29,7 @@ export function findItemOfScreen(lecture: LectureDocument, screen: LectureScreen
         saveAnswers(lecture.id, studentId, { [item.id]: answer })
         if (meetsGoals !== undefined) saveVerdict(lecture.id, studentId, item, meetsGoals)
       },
+      saveTypedCode: (code) => saveTypedCode(lecture.id, studentId, item.id, code),
     }
   )
 }

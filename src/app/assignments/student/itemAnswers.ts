@@ -1,9 +1,9 @@
 import * as v from 'valibot'
-import type { ItemAnswer } from '../../../assignments/handIn.ts'
+import type { ItemAnswer, TaskAnswer } from '../../../assignments/handIn.ts'
 import { type AssignmentItem, getSeedOfProblem, listAssignmentItems } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
-import { getVersionOfStop, readWork, saveAnswers } from './studentWork.ts'
+import { getVersionOfStop, readWork, saveAnswers, saveTypedCode } from './studentWork.ts'
 
 const problemAnswerSchema = v.object({ seed: v.number(), entries: v.array(v.string()) })
 
@@ -20,6 +20,7 @@ export interface StudentItem extends AssignmentItem {
   readonly answer: ItemAnswer | undefined
   /** Undefined unless the item is a task, and the player has run its answer on this version of the task. */
   readonly meetsGoals: boolean | undefined
+  readonly typedCode: TaskAnswer['functions']
 }
 
 /** Returns undefined for a damaged answer, and for an answer to a removed choice or to a problem with other numbers. */
@@ -33,13 +34,14 @@ function parseItemAnswer(assignmentId: string, studentId: string, item: Assignme
 export function listStudentItems(
   assignment: LectureDocument,
   studentId: string,
-  { answers, meetsGoals } = readWork(assignment.id, studentId),
+  { answers, meetsGoals, typedCode } = readWork(assignment.id, studentId),
 ): StudentItem[] {
   return listAssignmentItems(assignment).map((item, i) => ({
     ...item,
     number: i + 1,
     answer: parseItemAnswer(assignment.id, studentId, item, answers[item.id]),
     meetsGoals: meetsGoals[item.id]?.[getVersionOfStop(item.stop)],
+    typedCode: typedCode?.[item.id],
   }))
 }
 
@@ -60,5 +62,8 @@ export function addMissingAnswers(
   const findOwnAnswer = ({ number }: StudentItem) => own[number - 1]?.answer
   const missing = offered.filter((item) => findOwnAnswer(item) === undefined)
   saveAnswers(assignment.id, studentId, toAnswersById(missing))
+  for (const { id, typedCode, answer } of own)
+    if (!typedCode && !answer && added?.typedCode?.[id])
+      saveTypedCode(assignment.id, studentId, id, added.typedCode[id])
   return offered.filter((item) => !haveSameJsonText(findOwnAnswer(item) ?? item.answer, item.answer))
 }

@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
-import type { ItemAnswer } from '../../../assignments/handIn.ts'
+import type { ItemAnswer, TaskAnswer } from '../../../assignments/handIn.ts'
 import { type AssignmentItem, normalizeStudentId } from '../../../assignments/items.ts'
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
 import { fnv1aHash } from '../../../engine/text/fnv1aHash.ts'
@@ -12,6 +12,8 @@ const workSchema = v.object({
   answers: v.record(v.string(), v.unknown()),
   /** By item ID and version of the task, whether the answer met every goal. Two tabs may show different versions. */
   meetsGoals: v.record(v.string(), v.record(v.string(), v.boolean())),
+  /** By item ID and function name, the text in a task's editor. It may not run, so it is not part of a hand-in. */
+  typedCode: v.optional(v.record(v.string(), v.optional(v.record(v.string(), v.string())))),
 })
 
 export type StudentWork = v.InferOutput<typeof workSchema>
@@ -71,6 +73,13 @@ export const saveAnswers = (
     answers: { ...old.answers, ...answers },
     meetsGoals: Object.fromEntries(Object.entries(old.meetsGoals).filter(([id]) => !Object.hasOwn(answers, id))),
   }))
+
+export const saveTypedCode = (
+  assignmentId: string,
+  studentId: string,
+  itemId: string,
+  code: TaskAnswer['functions'],
+): void => updateWork(assignmentId, studentId, ({ typedCode }) => ({ typedCode: { ...typedCode, [itemId]: code } }))
 
 /** Changes whenever the teacher edits the stop, which holds the task and its scenario. */
 export const getVersionOfStop = cacheByIdentity((stop: LectureStop): string => String(fnv1aHash(JSON.stringify(stop))))

@@ -18,6 +18,7 @@ import { useLoadedRun } from '../../../store/session/session.ts'
 import { type PageRoute, showPageInMainView, useView } from '../../../store/view.ts'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { lazyComponent } from '../../../ui/lazyComponent.ts'
+import { useItemOnScreen } from '../../assignments/student/currentItem.ts'
 import { useLabViews } from '../../shell/labLoaders.ts'
 import { returnToLectureScreen } from '../lectureStore.ts'
 import { recordSolvedTask } from '../study/recordStudy.ts'
@@ -86,6 +87,11 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
   useEffect(() => showResultOfAttempt(attempt, stop, keyStep), [attempt, stop, keyStep])
   const { settings = [], functions, solution } = task
   const isAssignment = useIsAssignment()
+  const item = useItemOnScreen()
+  const tryAgain = () => {
+    if (functions) item?.saveTypedCode(undefined)
+    returnToLectureScreen()
+  }
   const { TaskCodeEditor, TaskControls } = useLabViews(findLabById(scenario.lab)) ?? {}
   return (
     <TaskPanel
@@ -105,9 +111,20 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
       }
       how={<AllowedChallengeMoves allowed={isFinished ? [] : (task.allowed ?? scenario.allowed)} how={task.how} />}
       editor={
-        functions && <Suspense>{TaskCodeEditor && <TaskCodeEditor opened={opened} functions={functions} />}</Suspense>
+        functions && (
+          <Suspense>
+            {TaskCodeEditor && (
+              <TaskCodeEditor
+                opened={opened}
+                functions={functions}
+                typedCode={item?.typedCode}
+                onType={item?.saveTypedCode}
+              />
+            )}
+          </Suspense>
+        )
       }
-      onTryAgain={isChanged || hasMoved ? returnToLectureScreen : undefined}
+      onTryAgain={isChanged || hasMoved ? tryAgain : undefined}
       onShowSolution={solution && (() => void showTaskSolution(solution))}
     >
       {isAssignment && (

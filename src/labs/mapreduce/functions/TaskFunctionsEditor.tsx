@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { createRecord } from '../../../engine/text/collections.ts'
 import { getRunOfMainSession } from '../../../store/session/session.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
@@ -13,9 +14,9 @@ import { JOB_FUNCTION_NAMES_IN_EDITOR } from './functionTemplates.ts'
 import { applyDraftToScenario, createJobDraftFromConfig } from './jobDraft.ts'
 
 /** Edits some functions of the first job in the panel of a task. The run changes only when the functions work. */
-export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) {
+export function TaskFunctionsEditor({ opened, functions, typedCode, onType }: TaskCodeEditorProps) {
   const scenario = opened.scenario as MapReduceScenario
-  const [draft, setDraft] = useState(() => createJobDraftFromConfig(scenario.config))
+  const [unstoredCode, setUnstoredCode] = useState<typeof typedCode>()
   const [error, setError] = useState<JobDraftError>()
   const check = useBackgroundCheckOfCodeDraft()
   const names = JOB_FUNCTION_NAMES_IN_EDITOR.filter((name) => functions.includes(name))
@@ -27,12 +28,16 @@ export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) 
   // "Try again" and "Show a solution" replace the scenario. A new key would do this too, but would take the focus.
   if (shown !== scenario) {
     setShown(scenario)
-    setDraft(createJobDraftFromConfig(scenario.config))
+    setUnstoredCode(undefined)
     setError(undefined)
   }
+  const applied = createJobDraftFromConfig(scenario.config)
+  const sources = createRecord(names, (name) => (typedCode ?? unstoredCode)?.[name] ?? applied.jobs[0]?.[name] ?? '')
+  const draft = { ...applied, jobs: applied.jobs.map((job, i) => (i === 0 ? { ...job, ...sources } : job)) }
+  const storeCode = onType ?? setUnstoredCode
   const edit = (name: string, code: string) => {
     check.cancel()
-    setDraft({ ...draft, jobs: draft.jobs.map((job, i) => (i === 0 ? { ...job, [name]: code } : job)) })
+    storeCode({ ...sources, [name]: code })
   }
   const applyDraft = (old: MapReduceScenario) => applyDraftToScenario(draft, old, old.title)
   const run = () =>
@@ -67,7 +72,7 @@ export function TaskFunctionsEditor({ opened, functions }: TaskCodeEditorProps) 
               {!hasTabs && <b translate="no">{name}</b>}
               <CodeEditor
                 label={name}
-                text={draft.jobs[0]?.[name] ?? ''}
+                text={sources[name]}
                 error={failure?.function === name ? failure : undefined}
                 onChange={(code) => edit(name, code)}
               />
