@@ -38,7 +38,8 @@ async function explainWhyTaskCannotBeReplayed(item: AssignmentItem, options: Sce
   const setup = await loadTaskSetup(item, options)
   const { task, scenario, step } = setup
   if (!task.goals?.length) return 'The task has no goals.'
-  if (!task.solution) return 'The task has no sample solution, so its goals may be impossible to meet.'
+  if (!task.solution)
+    return 'The task has no sample solution. To record one, choose “Solve the task” below its goals in the editor.'
   if (scenario && findStepOfItem(item, scenario) === undefined) return `The run never reaches the task’s step “${at}”.`
   const unchanged = await evaluateAttempt(setup, scenario ? { scenario } : { at })
   if (unchanged.every(({ met }) => met)) return 'The goals are met before the student changes anything.'

@@ -27,6 +27,8 @@ interface PresentedStop {
   readonly isStudying: boolean
   /** Whether the screen belongs to the students' copy of an assignment. */
   readonly isAssignment?: boolean
+  /** The task that the user has opened from the lecture editor, in order to record its sample solution. */
+  readonly taskFromEditor?: LectureKeyStep
   /** Whether `$…$` in the text of the screen is a formula. */
   readonly hasFormulas?: boolean | undefined
 }
@@ -47,6 +49,12 @@ export const useIsStudying = (): boolean => useCurrentLectureStopStore((stop) =>
 export function getGradedTask(): LectureTask | undefined {
   const task = useCurrentLectureStopStore.getState().task?.task
   return task?.allowed && task
+}
+
+/** Whether the moves on screen will be replayed, as an answer or a sample solution. Each move then needs its step. */
+export function isTaskReplayed(): boolean {
+  const { task, taskFromEditor } = useCurrentLectureStopStore.getState()
+  return getGradedTask() !== undefined || (task !== undefined && task === taskFromEditor)
 }
 
 export const useLectureTask = () => useCurrentLectureStopStore((stop) => stop.task)

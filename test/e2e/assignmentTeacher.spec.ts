@@ -2,7 +2,9 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { decompressFromUrl } from '../../src/store/url/urlCompression.ts'
 import { assignmentEditor, handOut, newAssignment } from './locators/assignmentTeacher.ts'
+import { common } from './locators/common.ts'
 import { editor } from './locators/lectureEditor.ts'
+import { task } from './locators/study.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { copyStudentLink, createAssignment, downloadStudentCopy, saveTeacherFile } from './support/assignmentTeacher.ts'
@@ -68,6 +70,66 @@ test('an assignment is not handed out while a task cannot be replayed', async ({
   await page.keyboard.press('Escape')
   await editor.requiredValue(page).last().fill('free')
   await expect(assignmentEditor.refusal(page)).toBeHidden()
+})
+
+test('a teacher records the sample solutions of own tasks on a run and on a page', async ({ page }) => {
+  const createKeyStep = (at: string, path: string, equals: unknown) => ({
+    id: `task-${at.replace(/\W/g, '')}`,
+    at,
+    claim: 'Meet the goal.',
+    task: { goals: [{ says: 'The goal', check: [{ path, equals }] }] },
+  })
+  const crash = {
+    scenario: 'chord-join-50',
+    solve: async () => {
+      await task.machine(page, '58').click()
+      await common.crashItem(page).click()
+    },
+  }
+  const ownScenario = {
+    schema: 'clusterscope/1',
+    lab: 'chord',
+    title: 'Ring',
+    config: { bits: 6, nodes: [20, 44, 58] },
+    actions: [{ do: 'stabilize', node: 20 }],
+  }
+  const stops = [
+    { ...crash, title: 'Start of a run', beats: [createKeyStep('start', 'nodes.58.alive', false)] },
+    {
+      ...crash,
+      scenario: ownScenario,
+      title: 'End of an own run',
+      beats: [createKeyStep('end', 'nodes.58.alive', false)],
+    },
+    {
+      title: 'Disk failures',
+      page: 'mapreduce/hdfs-disks',
+      beats: [createKeyStep('days=1000&replicas=2&repair=daily', 'replicas', 3)],
+      solve: () => task.replicasSlider(page).press('ArrowRight'),
+    },
+  ]
+  const sections = [{ title: 'Tasks', stops: stops.map(({ solve: _solve, ...stop }) => stop) }]
+  await openLectureFile(page, { schema: 'clusterscope-lecture/1', id: 'own', title: 'Own', assignment: {}, sections })
+
+  await editor.editButton(page).click()
+  for (const { title, solve } of stops) {
+    await editor.row(page, title).click()
+    await expect(assignmentEditor.refusal(page)).toBeVisible()
+    await editor.solveTask(page).click()
+    await expect(task.panel(page)).toBeVisible()
+    await expect(editor.recordSolution(page)).toBeHidden()
+    await solve()
+    await editor.recordSolution(page).click()
+    await expect(editor.solveTask(page)).toBeVisible()
+  }
+  // Only an assignment whose sample solutions earn the points has a students' copy.
+  await downloadStudentCopy(page)
+  await page.reload()
+  expect(listKeySteps(await readTeacherFile(page)).map((keyStep) => keyStep.task.solution)).toMatchObject([
+    { actions: [{ do: 'crash', node: 58 }] },
+    { actions: [{ do: 'crash', node: 58 }] },
+    { at: expect.stringContaining('replicas=3') },
+  ])
 })
 
 test('no URL holds the teacher’s file, and only a copy of it gets a new ID', async ({ page }) => {

@@ -1,5 +1,5 @@
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import { getGradedTask } from '../presentedStop.ts'
+import { isTaskReplayed } from '../presentedStop.ts'
 import { finishedRunOf } from './finishedRunOf.ts'
 import type { LoadedRun, SessionSnapshot } from './openRun.ts'
 import { applyUserActions } from './userEdits.ts'
@@ -7,7 +7,7 @@ import { applyUserActions } from './userEdits.ts'
 /** If a finished run ends before the consequence of a change shows, returns the action that waits for it. */
 export function findContinuation(opened: LoadedRun): ScenarioAction | undefined {
   const { protocol, recording, scenario } = opened
-  if (!recording.complete || scenario.goal !== undefined || scenario.until_ms !== undefined || getGradedTask())
+  if (!recording.complete || scenario.goal !== undefined || scenario.until_ms !== undefined || isTaskReplayed())
     return undefined
   const seconds = protocol.story?.secondsUntilConsequence?.(finishedRunOf(opened))
   return seconds === undefined ? undefined : { do: 'advance', seconds }

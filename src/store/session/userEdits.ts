@@ -21,7 +21,7 @@ import {
   withTitleDescribingEdits,
 } from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
-import { getGradedTask } from '../presentedStop.ts'
+import { isTaskReplayed } from '../presentedStop.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { firstStepChangedByUser } from './firstStepChangedByUser.ts'
@@ -295,11 +295,11 @@ export function toSessionSnapshot({
 
 /**
  * Whether the scenario is the user's own and the cursor is at or after its last action. Always false for a challenge
- * or a graded task, which must not change.
+ * or a replayed task, which must not change.
  */
 function isAtEndOfScenario({ source, tree, recording, isRecording, cursor, scenario }: LoadedRun): boolean {
   const isOwn = source.builtIn === undefined && scenario.until_ms === undefined && scenario.goal === undefined
-  if (!isOwn || getGradedTask() || tree.branches.length > 1 || isRecording || !recording.complete) return false
+  if (!isOwn || isTaskReplayed() || tree.branches.length > 1 || isRecording || !recording.complete) return false
   return cursor >= lastStepCausedByAction(recording)
 }
 

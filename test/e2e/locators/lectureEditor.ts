@@ -50,6 +50,8 @@ export const editor = {
   requiredValue: byRole('textbox', /^Required value/),
   hints: field('Hints'),
   success: field('Why a solution works'),
+  solveTask: button('Solve the task'),
+  recordSolution: button('Use as the sample solution'),
   noGoalWarning: byText('No goal'),
   solvedWarning: byText('Solved from the start'),
   problemType: byRole('combobox', 'Type of problem'),

@@ -42,6 +42,7 @@ export const task = {
   errorInMap: (scope: Scope) => scope.getByRole('alert').getByText('Error in map, line 1'),
   stillAddsFeedback: (scope: Scope) => scope.getByText('still adds them'),
   riskCell: (scope: Scope, choice: string) => scope.locator(`[data-risk-cell="${choice}"]`),
+  replicasSlider: byRole('slider', 'Replicas'),
   machine: (scope: Scope, name: string) => scope.locator(`svg [data-node="${name}"]`),
   cutPower: (scope: Scope) => scope.getByRole('menuitem', { name: /^Cut power/ }),
   showSolution: button('Show a solution'),

@@ -22,6 +22,7 @@ import { useItemOnScreen } from '../../assignments/student/currentItem.ts'
 import { useLabViews } from '../../shell/labLoaders.ts'
 import { returnToLectureScreen } from '../lectureStore.ts'
 import { recordSolvedTask } from '../study/recordStudy.ts'
+import { SampleSolutionControls } from './SampleSolutionControls.tsx'
 import { TaskSettingControl } from './TaskSettingControl.tsx'
 import { describeTaskAttempt, showResultOfAttempt, showTaskSolution } from './taskAttempt.ts'
 
@@ -30,6 +31,11 @@ const SavedTaskAnswer = lazyComponent(
 )
 
 const useIsAssignment = () => useCurrentLectureStopStore((stop) => stop.isAssignment)
+
+const useIsFromEditor = (keyStep: LectureKeyStep) =>
+  useCurrentLectureStopStore((stop) => stop.taskFromEditor === keyStep)
+
+const areAllMet = (goals: readonly TaskGoalVerdict[]) => goals.length > 0 && goals.every(({ met }) => met)
 
 /** Whether a goal is met, and the student can meet the others one after another without losing it. */
 export const hasLastingProgress = ({ goals = [] }: LectureTask, verdicts: readonly TaskGoalVerdict[]): boolean =>
@@ -59,7 +65,7 @@ export function LectureTaskPanel(props: TaskProps) {
 
 /** Returns the outcome to show, and records a solved task. */
 function useTaskOutcome(task: LectureTask, goals: readonly TaskGoalVerdict[], isMiss: boolean) {
-  const isSolved = goals.length > 0 && goals.every(({ met }) => met)
+  const isSolved = areAllMet(goals)
   useEffect(() => {
     if (isSolved) recordSolvedTask()
   }, [isSolved])
@@ -87,6 +93,7 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
   useEffect(() => showResultOfAttempt(attempt, stop, keyStep), [attempt, stop, keyStep])
   const { settings = [], functions, solution } = task
   const isAssignment = useIsAssignment()
+  const isFromEditor = useIsFromEditor(keyStep)
   const item = useItemOnScreen()
   const tryAgain = () => {
     if (functions) item?.saveTypedCode(undefined)
@@ -129,8 +136,11 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
     >
       {isAssignment && (
         <Suspense>
-          <SavedTaskAnswer attempt={isChanged ? opened : undefined} looksSolved={goals.every(({ met }) => met)} />
+          <SavedTaskAnswer attempt={isChanged ? opened : undefined} looksSolved={areAllMet(goals)} />
         </Suspense>
+      )}
+      {isFromEditor && (
+        <SampleSolutionControls keyStep={keyStep} solved={isChanged && areAllMet(goals) ? opened : undefined} />
       )}
     </TaskPanel>
   )
@@ -152,6 +162,7 @@ function TaskOnPage({ stop, keyStep, task, page }: TaskProps & { page: Extract<P
   const goals = isChanged ? verdicts : verdicts.map(({ says, met }) => ({ says, met }))
   const solved = task.solution?.at
   const isAssignment = useIsAssignment()
+  const isFromEditor = useIsFromEditor(keyStep)
   return (
     <TaskPanel
       task={keyStep.claim}
@@ -167,6 +178,9 @@ function TaskOnPage({ stop, keyStep, task, page }: TaskProps & { page: Extract<P
         <Suspense>
           <SavedTaskAnswer attempt={isChanged ? rest : undefined} />
         </Suspense>
+      )}
+      {isFromEditor && (
+        <SampleSolutionControls keyStep={keyStep} solved={isChanged && areAllMet(goals) ? rest : undefined} />
       )}
     </TaskPanel>
   )

@@ -7,15 +7,17 @@ import {
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
+import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
 import { mainView } from '../../../store/view.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { openLectureExport } from '../../export/openLectureExport.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { openScenario } from '../../routing/openScenario.ts'
+import { findKeyStepOfScreen } from '../lectureScreens.ts'
 import { useLecture } from '../lectureStore.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
-import { presentLecture } from '../presentLecture.ts'
+import { openLectureAt, presentLecture } from '../presentLecture.ts'
 import { useIsChoosingLectureStep } from './choosingStep.ts'
 import { formatTitleOrUntitled } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
@@ -123,6 +125,16 @@ export function presentDraft(draft: LectureDraft): void {
     if (shown !== undefined) selectDraftItem(shown.id)
     navigateToPath('/editor')
   })
+}
+
+/** Leaves the editor so that the user can solve a task, and keep the attempt as its sample solution. */
+export function startSolvingTask(id: DraftItemId): void {
+  const { draft } = useLectureEditor.getState()
+  const screen = draft && locateDraftItem(draft, id)?.screen
+  if (!draft || !screen || !confirmTextsFit(draft)) return
+  const lecture = draftToLecture(draft)
+  useCurrentLectureStopStore.setState({ taskFromEditor: findKeyStepOfScreen(lecture, screen) })
+  openLectureAt(lecture, screen)
 }
 
 export function openExportDialogForDraft(draft: LectureDraft): void {

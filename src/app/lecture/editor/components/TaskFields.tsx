@@ -6,6 +6,7 @@ import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
 import { indexItemsBy } from '../../../../engine/text/collections.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
+import { startSolvingTask } from '../editorActions.ts'
 import { editKeyStep } from '../editorStore.ts'
 import {
   describeRunResultCheck,
@@ -77,6 +78,16 @@ export function TaskFields({ keyStep, task, analysis }: Props) {
           <GoalPicker options={[...offered.values()]} describe={describe} onAdd={addGoal} />
         )}
       </LectureEditorFieldGroup>
+      {(goals.length > 0 || analysis?.challengeGoals) && (
+        <LectureEditorFieldGroup title="Sample solution">
+          <p className={styles.note}>
+            {task.solution
+              ? 'The task has a sample solution. Solve the task again to replace it.'
+              : 'Solve the task to record your own sample solution.'}
+          </p>
+          <Button onClick={() => startSolvingTask(keyStep.id)}>Solve the task</Button>
+        </LectureEditorFieldGroup>
+      )}
       <LectureEditorTextField
         label="Control to use"
         hint="one sentence"
