@@ -87,7 +87,7 @@ describe('the projected screens', () => {
     [
       'D5',
       'CS162 slide 24.12',
-      ['CAN is', 'In Pastry', 'Tapestry also routes', 'In Kademlia', 'hops in Chord'],
+      ['In CAN', 'In Pastry', 'Tapestry also routes', 'In Kademlia', 'hops in Chord'],
       {
         'chord.mean.hops': 5,
         'can.mean.hops': 13,
