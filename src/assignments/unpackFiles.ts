@@ -1,4 +1,5 @@
-import { Inflate } from 'fflate'
+// The Node.js build of fflate imports modules that a browser bundle of the library does not have.
+import { Inflate } from 'fflate/browser'
 import { formatWithSeparators } from '../engine/text/plural.ts'
 import type { HandInFile, RejectedFile } from './grades.ts'
 import { MAX_HAND_IN_BYTES } from './parseHandIn.ts'
