@@ -100,7 +100,7 @@ test('the HTML file presents the lecture from disk, with keys, touch and hidden 
   await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 300, y: 300 }] })
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] })
   await expect(headline).toHaveText(HEADLINES[2])
-  await expect(audience.locator('#picture')).toContainText('stabilize')
+  await expect(audience.locator('#picture')).toContainText('n.notify(')
   await exportedLecture.previous(audience).click()
   await expect(headline).toHaveText(HEADLINES[1])
 

@@ -28,6 +28,8 @@ export interface FigureSpace extends Size {
 
 /** Below this width, a figure uses its narrow design. */
 const MIN_WIDE_WIDTH = 560
+/** No design fits into less than a small phone, so large text gives way in a narrower box. */
+const MIN_FIGURE_WIDTH = 360
 const MIN_WIDTH_FOR_FULL_MARGINS = 860
 
 export const isNarrowBox = ({ width }: Pick<Size, 'width'>): boolean => width < MIN_WIDE_WIDTH
@@ -67,7 +69,8 @@ export interface FigureDesign {
 export function fitFigureIntoBox({ box, textScale, maxTextScale }: FigureArea, design: FigureDesign): FigureSpace {
   const limit = (maxZoom: number, { width, height }: Size) => Math.min(maxZoom, box.width / width, box.height / height)
   const largeTextZoom = maxTextScale > 1 ? (design.largeTextZoom ?? maxTextScale) : 1
-  const zoom = Math.max(1, textScale, limit(design.maxZoom, design.size), limit(largeTextZoom, design.compactSize))
+  const minZoom = Math.max(1, Math.min(textScale, box.width / MIN_FIGURE_WIDTH))
+  const zoom = Math.max(minZoom, limit(design.maxZoom, design.size), limit(largeTextZoom, design.compactSize))
   const bottom = maxTextScale > 1 || isNarrowBox(box) ? 6 : 16
   const space = createFigureSpace(box, zoom, { left: getDefaultMargin(box), bottom, ...design.margins })
   const { width = 0, height = 0 } = design.minSize ?? {}
