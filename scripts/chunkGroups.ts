@@ -3,7 +3,7 @@ import { toModulePath } from './modulePath.ts'
 
 /** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
 const SHARED_SOURCE =
-  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|exercise|page\/(?:use(?:Url|Page)State|PageTimeline)|code-editor)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|cli|app\/(?!run-page\/LabRunPage))/
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|diagram\/(?:TimeChart|timeChartSpacing|timeAxis)|exercise|page\/(?:use(?:Url|Page)State|useOmittedDetail|PageTimeline)|code-editor|formula\/formulaRuns)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|assignments|cli|app\/(?!run-page\/LabRunPage))/
 /** Several pages share the readers of lectures and of pasted input, and the results of whole runs, but a lesson needs none of them. */
 const READERS =
   /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/run\/(?:traceHash|simulation|result)\.)/
@@ -33,6 +33,15 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
     minShareCount: 2,
     priority: 3,
   },
+  // The home page reads progress files with this code, and must not load `page` for it.
+  {
+    name: 'json',
+    test: /\/(?:jsonDocument|jsonSyntaxError|jsonErrorCause)\.ts$/,
+    includeDependenciesRecursively: false,
+    priority: 3,
+  },
+  // Only rings, charts and gauges need these curves.
+  { name: 'shapes', test: /node_modules\/d3-(?:shape|path)\//, priority: 3 },
   { name: 'menus', test: /\/menuLibrary\.ts$/, priority: 3 },
   // Code shared by several labs. Any shared module that this group omits would join the chunk of one lab, and
   // the other labs would then load that lab too.

@@ -29,7 +29,8 @@ interface NarrationProps {
 export function Narration({ sentence, spoken = sentence, isLive = true, isOutdated, toneOf }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
   const paragraph = useSentenceBreaks(sentenceToText(sentence))
-  const spokenText = sentenceToText(useHasFormulas() ? restoreFormulas(spoken) : spoken)
+  const hasFormulas = useHasFormulas()
+  const spokenText = sentenceToText(hasFormulas ? restoreFormulas(spoken) : spoken)
 
   return (
     <>
@@ -42,7 +43,7 @@ export function Narration({ sentence, spoken = sentence, isLive = true, isOutdat
         aria-hidden="true"
       />
       <p className="visually-hidden" aria-live={isLive ? 'polite' : 'off'} data-source={spokenText}>
-        <TextWithFormulas text={spokenText} />
+        {hasFormulas ? <TextWithFormulas text={spokenText} /> : spokenText}
       </p>
     </>
   )

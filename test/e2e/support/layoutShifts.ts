@@ -28,8 +28,7 @@ export async function findLayoutShifts({ steps, smallest }: { steps: number; sma
     const zoom = element instanceof SVGGraphicsElement ? element.getScreenCTM()?.a : element.currentCSSZoom
     return Number.parseFloat(getComputedStyle(element).fontSize) * (zoom ?? 1)
   }
-  const isVisible = (element: Element) =>
-    element.checkVisibility() && element.getBoundingClientRect().width > 2 && !element.closest('.visually-hidden')
+  const isVisible = (element: Element) => element.checkVisibility() && element.getBoundingClientRect().width > 2
 
   const checkTextSizes = () => {
     for (const element of main.querySelectorAll('*')) {
