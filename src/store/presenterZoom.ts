@@ -33,7 +33,7 @@ export function usePresenterZoom(): number {
 /** The smallest text of a figure has 13 px. In presenter mode, it gets 1/40 of the screen's height: 18 px of 720 px. */
 const FIGURE_ENLARGEMENT = 1.433
 
-/** Returns the scale of a figure's text. It is the same whatever stands beside the figure. */
+/** Returns the scale of a figure's text. It is the same whatever is beside the figure. */
 export function useFigureTextScale(): number {
   return usePresenterZoom() * (useIsPresenting() ? FIGURE_ENLARGEMENT : 1)
 }
