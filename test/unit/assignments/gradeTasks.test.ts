@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { describe, expect, test } from 'vitest'
+import { describe, expect, onTestFinished, test } from 'vitest'
 import { listAllowedTaskMoves } from '../../../src/assignments/allowedTaskMoves.ts'
 import type { TaskAnswer } from '../../../src/assignments/handIn.ts'
 import { listAssignmentItems } from '../../../src/assignments/items.ts'
@@ -62,6 +62,8 @@ describe('the grader agrees with the player', () => {
     const assignment = createAssignment(stop)
     const setup = await loadSetup(assignment)
     const task = { ...setup.task, allowed: listAllowedTaskMoves(setup.task, setup.scenario) }
+    // Test files share their modules, and a graded task would restrict the moves of later tests.
+    onTestFinished(() => useCurrentLectureStopStore.setState({ task: undefined }))
     useCurrentLectureStopStore.setState({ task: { ...setup.item.keyStep, task } })
     await session().open(setup.scenario, { builtIn: undefined }, { cursor: setup.step })
     for (const { at_step = 0, ...move } of (await createModelAnswer(assignment)).moves ?? []) {
