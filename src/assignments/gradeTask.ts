@@ -65,7 +65,7 @@ function describeAttempt({ task, scenario: original }: TaskSetup, { scenario }: 
   const moves = scenario.actions
     .slice(original?.actions.length)
     .map(({ do: verb, node, message }) =>
-      [verb, node, message && `message ${message}`].filter(isNotUndefined).join(' '),
+      [verb, node, message && `message ${JSON.stringify(message)}`].filter(isNotUndefined).join(' '),
     )
   const parts = [...settings, ...(moves.length > MAX_DESCRIBED_MOVES ? [`${moves.length} moves`] : moves)]
   return parts.length === 0 ? undefined : `Attempt: ${parts.join(', ')}.`
