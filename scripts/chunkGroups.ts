@@ -57,7 +57,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   // Only three labs have an editor for the user's code.
   {
     name: 'editors',
-    test: /src\/(?:ui\/code-editor\/(?!InputFilesEditor)|store\/drafts\/CodeDraftStore)/,
+    test: /src\/(?:ui\/code-editor\/(?!InputFilesEditor|WrittenFileList)|store\/drafts\/CodeDraftStore)/,
     minShareCount: 2,
     priority: 2,
   },

@@ -77,6 +77,7 @@ export const importsOnlyLayersBelow =
 const SHARED: Readonly<Record<string, readonly string[]>> = {
   live: ['quorum', 'chord', 'mesos', 'mapreduce', 'hdfs'],
   dht: ['chord', 'overlays', 'stack'],
+  python: ['mapreduce', 'spark'],
   chord: ['stack'],
   quorum: ['stack'],
   mesos: ['stack'],

@@ -14,7 +14,6 @@ import {
 import { withUniqueHdfsFileNames } from '../../../protocols/mapreduce/streaming/displayNames.ts'
 import { JobCountersAndWarnings } from '../../../protocols/mapreduce/streaming/jobReport.ts'
 import { parsePythonJob } from '../../../protocols/mapreduce/streaming/parsePythonJob.ts'
-import { describeChangesNeededForPython3 } from '../../../protocols/mapreduce/streaming/python2.ts'
 import {
   createPrerecordedJobScenario,
   UnsavableJobError,
@@ -24,6 +23,7 @@ import {
   runStreamingJobInMemory,
   type StreamingCommandRunner,
 } from '../../../protocols/mapreduce/streaming/runJobInMemory.ts'
+import { describeChangesNeededForPython3 } from '../../../protocols/python/python2.ts'
 import type { PythonSession } from '../../../sandbox/python/pythonSession.ts'
 import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
 import driverSource from './streaming_task.py?raw'
