@@ -124,6 +124,7 @@ async function findEditorForRefusedText(text: string) {
 }
 
 async function isPysparkProgram(file: File): Promise<boolean> {
+  if (/\.ipynb$/i.test(file.name)) return true
   const start = /\.py$/i.test(file.name)
     ? await file
         .slice(0, 20_000)

@@ -1,5 +1,6 @@
 import { readFileSync, statSync } from 'node:fs'
 import { basename, isAbsolute, relative, resolve, sep } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import * as v from 'valibot'
 import { formatErrorLines, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
@@ -12,6 +13,14 @@ import {
   sparkConfigSchema,
   sparkScenarioFormat,
 } from '../../protocols/spark/format.ts'
+import { explainPysparkError } from '../../protocols/spark/python/explainPysparkError.ts'
+import {
+  convertNotebookToProgram,
+  findNotebookPosition,
+  formatProgramPosition,
+  isNotebookFileName,
+  MAX_NOTEBOOK_BYTES,
+} from '../../protocols/spark/python/notebook.ts'
 import { detectSparkProgramLanguage } from '../../protocols/spark/python/programLanguage.ts'
 import { createPysparkRecording, type PysparkReply } from '../../protocols/spark/python/pythonRequest.ts'
 import { recordedRunOf } from '../../protocols/spark/python/recording.ts'
@@ -29,7 +38,8 @@ const EXIT_PROGRAM_FAILED = 1
 const OPTIONS = ['scenario', 'executors']
 const HELP = `Usage: ${cliCommandPrefix} spark FILE [ARGUMENT ...] [--option value ...]
 Runs a PySpark program that uses RDDs with this computer's Python 3. Spark and Java are not needed.
-FILE is a .py file, or a scenario (.json) with a Python program. The program can use all your files, like any script.
+FILE is a .py file, a notebook (.ipynb), or a scenario (.json) with a Python program.
+The program can use all your files, like any script.
   --scenario FILE          save the run, to step through it in the app
   --executors 3            the number of executors, which is also the default number of partitions
   --                       pass all later arguments to the program
@@ -37,7 +47,7 @@ FILE is a .py file, or a scenario (.json) with a Python program. The program can
 
 interface ProgramFile {
   readonly config: SparkConfig
-  /** The scenario that holds the program. Undefined for a .py file. */
+  /** The scenario that holds the program. Undefined for a .py file or a notebook. */
   readonly document?: object
 }
 
@@ -56,6 +66,10 @@ function splitArguments(args: readonly string[]) {
 }
 
 async function readProgramFile(path: string): Promise<ProgramFile> {
+  if (isNotebookFileName(path))
+    return {
+      config: { executors: 3, program: convertNotebookToProgram(path, await readInputText(path, MAX_NOTEBOOK_BYTES)) },
+    }
   const text = await readInputText(path)
   if (!/\.json$/i.test(resolveInputPath(path))) return { config: { executors: 3, program: text } }
   try {
@@ -72,17 +86,33 @@ async function listScenarioFiles(input: TextInput | undefined) {
   return [{ name: basename(input.file), text: await readBundledTextFile(input.file) }]
 }
 
+const INPUT_TOO_LARGE = `The input is larger than ${SPARK_INPUT_LIMITS.bytes / 1e6} MB. Use a sample of it.`
+
+/** A scenario holds the decompressed text of a .gz file. */
+function readInputFile(path: string): string {
+  if (!path.endsWith('.gz')) return readFileSync(path, 'utf8')
+  try {
+    return gunzipSync(readFileSync(path), { maxOutputLength: SPARK_INPUT_LIMITS.bytes }).toString()
+  } catch (error) {
+    throw new UserCodeError(error instanceof RangeError ? INPUT_TOO_LARGE : `${basename(path)} is damaged.`)
+  }
+}
+
 /** Returns the files that the program has read. Their names do not reveal the folders above the working directory. */
 function readInputFiles(paths: readonly string[]): Pick<SparkConfig, 'input'> {
   const existing = paths.filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile())
   if (sumOverItems(existing, (path) => statSync(path).size) > SPARK_INPUT_LIMITS.bytes)
-    throw new UserCodeError(`The input is larger than ${SPARK_INPUT_LIMITS.bytes / 1e6} MB. Use a sample of it.`)
+    throw new UserCodeError(INPUT_TOO_LARGE)
+  let characters = 0
   const files = existing.map((path) => {
     const relativePath = relative(getUserWorkingDirectory(), path)
     const parts = relativePath.split(sep)
     // On Windows, the path to a file on another drive stays absolute.
     const isOutside = parts[0] === '..' || isAbsolute(relativePath)
-    return { name: parts.slice(isOutside ? -2 : 0).join('/'), text: readFileSync(path, 'utf8') }
+    const text = readInputFile(path)
+    characters += text.length
+    if (characters > SPARK_INPUT_LIMITS.bytes) throw new UserCodeError(INPUT_TOO_LARGE)
+    return { name: parts.slice(isOutside ? -2 : 0).join('/'), text }
   })
   return files.length === 0 ? {} : { input: { files } }
 }
@@ -99,11 +129,13 @@ function formatScenario(title: string, { config, document }: ProgramFile, args: 
 }
 
 /** A program for the pyspark shell prints nothing, because the shell shows the value of each action. */
-function printActionResults(reply: PysparkReply): void {
+function printActionResults(program: string, reply: PysparkReply): void {
   if (reply.run === undefined || reply.output !== '') return
   for (const { operation, line, result, returnsNothing, sortPreparation } of recordedRunOf({ run: reply.run }).actions)
     if (!returnsNothing && !sortPreparation)
-      console.error(`${operation}() in line ${line}: ${JSON.stringify(result).slice(0, 1000)}`)
+      console.error(
+        `${operation}() in ${formatProgramPosition(program, line)}: ${JSON.stringify(result).slice(0, 1000)}`,
+      )
 }
 
 /** Runs the verb `spark` and returns its exit status. */
@@ -123,25 +155,34 @@ export async function runSparkCommand(allArguments: readonly string[]): Promise<
     throw new InputError([{ path: file, text: 'the program of this scenario is JavaScript. Use the verb run.' }])
   const config = { ...read.config, executors: count || read.config.executors }
   const args = given.length > 0 ? given : (config.recording?.arguments ?? [])
-  const reply = runWithLocalPython({
+  const request = {
     source: config.program,
     path: read.document ? 'program.py' : file,
     arguments: args,
     parallelism: sparkExecutorNames(config).length,
     files: read.document && (await listScenarioFiles(config.input)),
     hasTerminal: true,
-  })
-  for (const { line, text } of reply.warnings) console.error(`${file}:${line}: Warning: ${text}`)
+  }
+  const reply = runWithLocalPython(request)
+  const placeOf = (line: number | null) => {
+    if (line === null) return file
+    return findNotebookPosition(config.program, line)
+      ? `${file}, ${formatProgramPosition(config.program, line)}`
+      : `${file}:${line}`
+  }
+  for (const { line, text } of reply.warnings) console.error(`${placeOf(line)}: Warning: ${text}`)
   if (reply.error !== undefined) {
-    const { line, reason } = reply.error
-    console.error(`${file}${line === null ? '' : `:${line}`}: ${reason}`)
+    const { line, reason } = explainPysparkError(reply.error, request.path, request)
+    console.error(`${placeOf(line)}: ${reason}`)
     return EXIT_PROGRAM_FAILED
   }
-  printActionResults(reply)
+  printActionResults(config.program, reply)
   if (scenarioPath === undefined) return 0
   const text = catchUserCodeError(() => formatScenario(basename(file), { ...read, config }, args, reply))
   if (text instanceof UserCodeError)
-    throw new UserCodeError(`The program ran, but no scenario was saved. ${text.message}`)
+    throw new UserCodeError(
+      `The program ran, but its steps were not recorded, so no scenario was saved. ${text.message}`,
+    )
   writeOutputFile(scenarioPath, text)
   console.error(`Saved the run. To step through it, drop ${options.scenario} on the app.`)
   return 0

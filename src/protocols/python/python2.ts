@@ -5,6 +5,7 @@ const PYTHON_2_FEATURES: readonly (readonly [code: RegExp, error: RegExp, change
   [/^\s*except\s+([\w.]+|\(.*\))\s*,\s*\w+\s*:/, /SyntaxError/, 'write "except … as e" instead of "except …, e"'],
   [/^\s*raise\s+[\w.]+\s*,/, /SyntaxError/, 'write raise Error(…) instead of raise Error, …'],
   [/\blambda\s*\(/, /SyntaxError/, 'write lambda pair: pair[0] instead of lambda (a, b): a'],
+  [/^\s*def\s+\w+\s*\(([\w\s,]*,)?\s*\(/, /SyntaxError/, 'write def f(pair) instead of def f((a, b))'],
   [/<>/, /SyntaxError/, 'write != instead of <>'],
   [/\bxrange\(/, /NameError.*xrange/, 'write range instead of xrange'],
   [/\braw_input\(/, /NameError.*raw_input/, 'write input instead of raw_input'],
@@ -18,7 +19,7 @@ const PYTHON_2_FEATURES: readonly (readonly [code: RegExp, error: RegExp, change
 ]
 
 export const isPythonScript = (name: string, source: string): boolean =>
-  name.endsWith('.py') || /^#!.*python/.test(source)
+  /\.(py|ipynb)$/.test(name) || /^#!.*python/.test(source)
 
 const STRING_OR_COMMENT = /#.*|("""|''')[\s\S]*?\1|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'/g
 

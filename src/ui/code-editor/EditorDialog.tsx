@@ -25,6 +25,13 @@ export function EditorDialog({ title, onDropFiles, onClose, children }: EditorDi
       onDragEnter={keepDragInDialog}
       onDragOver={keepDragInDialog}
       onDragLeave={keepDragInDialog}
+      onDropCapture={(event) => {
+        // A code editor would insert the raw content of these files.
+        const files = [...event.dataTransfer.files]
+        if (!files.some(({ name }) => /\.(ipynb|gz)$/i.test(name))) return
+        keepDragInDialog(event)
+        onDropFiles(files)
+      }}
       onDrop={(event) => {
         // `defaultPrevented` means that the file was dropped on a code editor, which has already inserted its text.
         if (!event.defaultPrevented) onDropFiles([...event.dataTransfer.files])

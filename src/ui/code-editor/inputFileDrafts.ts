@@ -21,12 +21,12 @@ function unusedFileName(wanted: string, files: readonly InputFileDraft[]): strin
   }
 }
 
-/** Appends a file, and renames it if its name is invalid or taken. */
+/** Appends a file, and renames it if its name is invalid or taken. A .gz file is already decompressed. */
 export function appendFileWithValidHdfsName(
   files: readonly InputFileDraft[],
   { name, text }: InputFileDraft,
 ): InputFileDraft[] {
-  return [...files, { name: unusedFileName(name, files), text }]
+  return [...files, { name: unusedFileName(name.replace(/\.gz$/, ''), files), text }]
 }
 
 /**
@@ -40,7 +40,26 @@ export function appendFileKeepingItsName(files: readonly InputFileDraft[], file:
   return [...files, { ...file, name }]
 }
 
-/** Reads the files that the user chose, one after another. Returns a message for each file that cannot be read. */
+/** Stops as soon as the content exceeds `maxBytes`, because a small file can expand to gigabytes. */
+async function decompressGzipFile(file: File, maxBytes: number): Promise<File> {
+  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader()
+  const chunks: BlobPart[] = []
+  for (let size = 0; size <= maxBytes; ) {
+    const { done, value } = await reader.read().catch(() => {
+      throw new Error(`The browser could not decompress ${file.name}. Unpack the file, and open it again.`)
+    })
+    if (done) return new File(chunks, file.name)
+    chunks.push(value)
+    size += value.length
+  }
+  void reader.cancel().catch(() => {})
+  throw new Error(`${file.name} holds more than ${maxBytes / 1e6} MB of text, which is the limit.`)
+}
+
+/**
+ * Reads the files that the user chose, one after another, and decompresses .gz files. Returns a message for each file
+ * that cannot be read.
+ */
 export async function readChosenInputFiles(
   chosen: readonly File[],
   maxBytes: number,
@@ -49,7 +68,8 @@ export async function readChosenInputFiles(
   const messages: string[] = []
   for (const file of chosen) {
     try {
-      onRead({ name: file.name, text: await readTextFile(file, maxBytes) })
+      const plain = file.name.endsWith('.gz') ? await decompressGzipFile(file, maxBytes) : file
+      onRead({ name: file.name, text: await readTextFile(plain, maxBytes) })
     } catch (thrown) {
       messages.push(thrownErrorMessage(thrown))
     }

@@ -1,11 +1,12 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
+import { formatProgramPosition } from '../../../protocols/spark/python/notebook.ts'
 import {
   detectSparkProgramLanguage,
   type SparkProgramLanguage,
 } from '../../../protocols/spark/python/programLanguage.ts'
-import { printedOutputOf } from '../../../protocols/spark/python/recording.ts'
+import { printedOutputOf, recordedRunOf } from '../../../protocols/spark/python/recording.ts'
 import { ArchivedDraftDropdownItems } from '../../../ui/code-editor/ArchivedDraftDropdownItems.tsx'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJavaScriptLanguage.ts'
@@ -14,31 +15,30 @@ import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
 import { UserManualLink } from '../../../ui/code-editor/editorParts.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
-import { isPythonFileName, readChosenInputFiles } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { PrintedOutput } from '../panes/PrintedOutput.tsx'
 import type { SparkScenario } from '../typedRun.ts'
 import { editSparkScenario } from '../typedRun.ts'
-import { runSparkDraft } from './checkProgram.ts'
+import { runSparkDraft, type UnrecordedDraft } from './checkProgram.ts'
 import { ProgramLanguageChoice, useSparkLessonLanguage } from './ProgramLanguageChoice.tsx'
+import { ProgramResults } from './ProgramResults.tsx'
 import {
-  addFileToSparkDraft,
+  addFilesToSparkDraft,
   applySparkDraft,
   argumentsOfSparkDraft,
   createSparkDraftIn,
   createSparkWordCountDraft,
-  findSparkProgramFile,
   languageOfSparkDraft,
   listSparkInputFiles,
 } from './programDraft.ts'
+import { readProgramFiles } from './readProgramFiles.ts'
 import { type SparkProgramDraft, sparkProgramDraftStore } from './sparkProgramDraftStore.ts'
 
 const HINTS = {
   javascript:
     'Create an RDD with sc.textFile or sc.parallelize. Only an action, such as collect or count, starts a job. A pair is an array: [key, value].',
   python:
-    'Paste a PySpark program that uses RDDs, or drop its .py file here. The variable sc already exists. Python runs in your browser.',
+    'Paste a PySpark program that uses RDDs, or drop its .py or .ipynb file here. The variable sc already exists. Python runs in your browser.',
 }
 
 interface ProgramEditorProps {
@@ -57,8 +57,9 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
     createSparkDraftIn(scenario.config.recording ? 'python' : 'javascript', scenario)) as SparkProgramDraft
   const drafts = useCodeDraft(sparkProgramDraftStore, scenario.config.program, unedited)
   const { draft, earlierDrafts } = drafts
-  const [failure, setFailure] = useState<{ error: UserCodeError; output?: string }>()
+  const [failure, setFailure] = useState<UnrecordedDraft & { readonly program: string }>()
   const error = failure?.error
+  const [reason, ...advice] = error?.reason.split('\n') ?? []
   const check = useBackgroundCheckOfCodeDraft()
   const errorMark = useMemo(() => error && { line: error.line }, [error])
   const language = languageOfSparkDraft(draft)
@@ -68,7 +69,10 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
   const isProgramEdited = draft.program !== createSparkDraftIn(language, scenario)?.program
   const isEdited = isProgramEdited || draft.files !== undefined
   const { recording } = scenario.config
-  const output = failure ? failure.output : recording && !isEdited && printedOutputOf(recording)
+  const recorded = recording && !isEdited && { ...recordedRunOf(recording), output: printedOutputOf(recording) }
+  const results = failure ? failure.results : recorded
+  // The positions in messages refer to the program as it was when it ran.
+  const { program: lastProgram } = failure ?? draft
 
   const edit: typeof drafts.edit = (change, removed) => {
     check.cancel()
@@ -96,22 +100,17 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
     else edit(() => next)
   }
   const openFiles = async (chosen: readonly File[]) => {
-    const program = await findSparkProgramFile(chosen)
-    if (program) {
-      // A program that comes with its own input needs none of the earlier files.
-      replace(chosen.every(isPythonFileName) ? draft : { ...draft, files: [] }, 'Opened the program.')
-    }
-    const messages = await readChosenInputFiles(chosen, SPARK_INPUT_LIMITS.bytes, (file) =>
-      edit((old) => addFileToSparkDraft(old, file, listSparkInputFiles(scenario), file.name === program?.name)),
-    )
-    if (messages.length > 0) setFailure({ error: new UserCodeError(messages.join(' ')) })
+    const { program, others, problems } = await readProgramFiles(chosen)
+    if (program) replace(draft, 'Opened the program.')
+    if (program || others.length > 0) edit((old) => addFilesToSparkDraft(scenario, old, program, others))
+    if (problems.length > 0) setFailure({ error: new UserCodeError(problems.join(' ')), program: draft.program })
   }
   const run = () => {
     setFailure(undefined)
     check.start(
       (controller, onProgress) => runSparkDraft(scenario, draft, controller, onProgress),
       (outcome) => {
-        if ('error' in outcome) return setFailure(outcome)
+        if (!('recording' in outcome)) return setFailure({ ...outcome, program: draft.program })
         drafts.finish(() =>
           editSparkScenario('the program', (old) => applySparkDraft(old, draft, outcome.recording), 0),
         )
@@ -172,12 +171,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
               />
             </label>
           )}
-          {output && (
-            <>
-              <h3>Printed output</h3>
-              <PrintedOutput text={output} />
-            </>
-          )}
+          {results && <ProgramResults program={lastProgram} results={results} isNew={!!failure} />}
           <p className={styles.note}>
             {HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>
           </p>
@@ -193,9 +187,18 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
       <footer className={styles.footer}>
         {error && (
           <div className={styles.error} role="alert">
-            <p>{error.line === null ? error.reason : `Error in line ${error.line}: ${error.reason}`}</p>
+            <p>
+              {error.line === null ? reason : `Error in ${formatProgramPosition(lastProgram, error.line)}: ${reason}`}
+            </p>
+            {advice.length > 0 && <p className={styles.advice}>{advice.join('\n')}</p>}
             {otherLanguage && <p>This looks like {otherLanguage}, but the chosen language is JavaScript.</p>}
           </div>
+        )}
+        {failure?.whyNotRecorded && (
+          <p className={styles.notice} role="alert">
+            The program finished, but its steps were not recorded. {failure.whyNotRecorded}
+            {results && results.output === '' && !results.writtenFiles && ' To see a result, print it.'}
+          </p>
         )}
         <Button weight="solid" onClick={run}>
           Run this program

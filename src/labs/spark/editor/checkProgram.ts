@@ -1,12 +1,15 @@
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
-import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { catchUserCodeError, UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
+import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
 import { getLineageAndNextAction } from '../../../protocols/spark/program/resultCache.ts'
 import { runWithinMainThreadWorkBudget } from '../../../protocols/spark/program/workBudget.ts'
-import { createPysparkRecording } from '../../../protocols/spark/python/pythonRequest.ts'
+import { createPysparkRecording, type PysparkReply } from '../../../protocols/spark/python/pythonRequest.ts'
+import { recordedRunOf } from '../../../protocols/spark/python/recording.ts'
 import type { PysparkRecording } from '../../../protocols/spark/python/recordingField.ts'
 import { sparkProgramOf } from '../../../protocols/spark/settings.ts'
 import type { PythonSessionOptions } from '../../../sandbox/python/pythonSession.ts'
@@ -53,10 +56,24 @@ async function findSparkProgramError(
   }
 }
 
-/** The recording of a Python program, or the reason why a program does not work. */
-type DraftOutcome =
-  | { readonly recording: PysparkRecording | undefined }
-  | { readonly error: UserCodeError; readonly output?: string }
+export type PythonResults = Pick<PysparkReply, 'output' | 'warnings' | 'writtenFiles'>
+
+/** A draft that the lab cannot step through, because it has an `error`, or for the reason in `whyNotRecorded`. */
+export interface UnrecordedDraft {
+  readonly error?: UserCodeError
+  readonly whyNotRecorded?: string
+  readonly results?: PythonResults
+}
+
+/** Returns the recording of a Python program that has run without an error, or the reason why there is none. */
+function recordReply({ config }: SparkScenario, args: readonly string[], reply: PysparkReply) {
+  const { sourceCharacters } = SPARK_PROGRAM_LIMITS
+  if (config.program.length > sourceCharacters)
+    return new UserCodeError(`The program is longer than ${formatCountWithSeparators(sourceCharacters, 'character')}.`)
+  if (reply.run && recordedRunOf({ run: reply.run }).rdds?.length === 0)
+    return new UserCodeError('The program created no RDD, so Spark had nothing to do.')
+  return catchUserCodeError(() => createPysparkRecording(config, args, reply))
+}
 
 /** Checks a draft. A Python program runs once, and the scenario gets its recording. */
 export async function runSparkDraft(
@@ -64,24 +81,27 @@ export async function runSparkDraft(
   draft: SparkProgramDraft,
   controller: AbortController,
   onProgress: NonNullable<PythonSessionOptions['onProgress']>,
-): Promise<DraftOutcome> {
-  let recording: PysparkRecording | undefined
-  let output: string | undefined
-  if (languageOfSparkDraft(draft) === 'python') {
-    try {
-      const edited = applySparkDraft(scenario, draft)
-      const args = parseProgramArguments(argumentsOfSparkDraft(draft, listSparkInputFiles(edited)) ?? '')
-      const { runPysparkInBrowser } = await import('./runPysparkInBrowser.ts')
-      const reply = await runPysparkInBrowser(edited, args, { signal: controller.signal, onProgress })
-      output = reply.output
-      if (reply.error !== undefined) throw reply.error
-      recording = createPysparkRecording(edited.config, args, reply)
-    } catch (thrown) {
-      return { error: asUserCodeError(thrown), output }
-    }
+): Promise<UnrecordedDraft | { readonly recording: PysparkRecording | undefined }> {
+  const findError = (recording?: PysparkRecording) =>
+    findSparkProgramError(applySparkDraft(scenario, draft, recording), controller, (text) =>
+      onProgress({ text: `Running your program… ${text}`, fraction: null }),
+    )
+  if (languageOfSparkDraft(draft) === 'javascript') {
+    const error = await findError()
+    return error ? { error } : { recording: undefined }
   }
-  const error = await findSparkProgramError(applySparkDraft(scenario, draft, recording), controller, (text) =>
-    onProgress({ text: `Running your program… ${text}`, fraction: null }),
-  )
-  return error === undefined ? { recording } : { error, output }
+  try {
+    const edited = applySparkDraft(scenario, draft)
+    const args = parseProgramArguments(argumentsOfSparkDraft(draft, listSparkInputFiles(edited)) ?? '')
+    const { runPysparkInBrowser } = await import('./runPysparkInBrowser.ts')
+    const options = { signal: controller.signal, onProgress }
+    const results = await runPysparkInBrowser(edited, draft.fileName ?? 'program.py', args, options)
+    if (results.error) return { error: results.error, results }
+    const recording = recordReply(edited, args, results)
+    if (recording instanceof UserCodeError) return { whyNotRecorded: recording.reason, results }
+    const error = await findError(recording)
+    return error ? { whyNotRecorded: error.message, results } : { recording }
+  } catch (thrown) {
+    return { error: asUserCodeError(thrown) }
+  }
 }

@@ -80,24 +80,21 @@ export function applySparkDraft(
   return { ...own, config: { ...edited.config, ...input }, title, summary: '', expect: [] }
 }
 
-/**
- * Adds a file that the user has opened. The program's file replaces the program. Any other file is input, or a module
- * that the program imports.
- * `input` holds the files that the draft has if it has not changed them.
- */
-export function addFileToSparkDraft(
+/** Adds the files that the user has opened: a program, which replaces the draft's program, and other files. */
+export function addFilesToSparkDraft(
+  scenario: SparkScenario,
   draft: SparkProgramDraft,
-  file: InputFileDraft,
-  input: readonly InputFileDraft[],
-  isProgram: boolean,
+  program: InputFileDraft | undefined,
+  others: readonly InputFileDraft[],
 ): SparkProgramDraft {
-  if (isProgram) return { ...draft, program: file.text, language: 'python', arguments: undefined }
-  return { ...draft, files: appendFileKeepingItsName(draft.files ?? input, file) }
-}
-
-/** Of several Python files, the program is the one that creates the Spark context. */
-export async function findSparkProgramFile(files: readonly File[]): Promise<File | undefined> {
-  const scripts = files.filter(isPythonFileName)
-  const texts = await Promise.all(scripts.map((file) => file.slice(0, 100_000).text()))
-  return scripts.find((_, i) => /Spark(Context|Session)\s*[(.]/.test(texts[i] as string)) ?? scripts[0]
+  const hasOwnInput = draft.files !== undefined || 'files' in (scenario.config.input ?? {})
+  // A program that comes with its own input needs none of the earlier files. A notebook often downloads its input,
+  // and must not silently read a lesson's text instead.
+  const startsEmpty = program && (!others.every(isPythonFileName) || (/\.ipynb$/i.test(program.name) && !hasOwnInput))
+  const kept = startsEmpty ? [] : draft.files
+  return {
+    ...draft,
+    ...(program && { program: program.text, language: 'python', arguments: undefined, fileName: program.name }),
+    files: others.length === 0 ? kept : others.reduce(appendFileKeepingItsName, kept ?? listSparkInputFiles(scenario)),
+  }
 }

@@ -1,4 +1,6 @@
+import { WRITTEN_FILE_LIMITS } from '../../../engine/scenario/writtenFiles.ts'
 import { sparkExecutorNames } from '../../../protocols/spark/config.ts'
+import { explainPysparkError } from '../../../protocols/spark/python/explainPysparkError.ts'
 import {
   formatPysparkRequest,
   type PysparkReply,
@@ -6,6 +8,7 @@ import {
   parsePysparkReply,
 } from '../../../protocols/spark/python/pythonRequest.ts'
 import { type PythonSessionOptions, withPython } from '../../../sandbox/python/pythonSession.ts'
+import writtenFilesSource from '../../../sandbox/python/written_files.py?raw'
 import type { SparkScenario } from '../typedRun.ts'
 import { listSparkInputFiles } from './programDraft.ts'
 
@@ -15,9 +18,10 @@ const RUNTIME_FILES = import.meta.glob<string>('../../../protocols/spark/python/
   eager: true,
 })
 
-/** Runs the scenario's Python program once, in Pyodide. */
+/** Runs the scenario's Python program once, in Pyodide. Messages call the program `fileName`. */
 export function runPysparkInBrowser(
   scenario: SparkScenario,
+  fileName: string,
   args: readonly string[],
   options: PythonSessionOptions,
 ): Promise<PysparkReply> {
@@ -28,13 +32,15 @@ export function runPysparkInBrowser(
     parallelism: sparkExecutorNames(scenario.config).length,
     files: listSparkInputFiles(scenario),
     hasTerminal: false,
+    writtenFileLimits: WRITTEN_FILE_LIMITS,
   }
   const files = Object.entries(RUNTIME_FILES).map(([path, text]) => [
     path.replace(/.*\/runtime/, '/clusterscope'),
     text,
   ])
   return withPython(async (python) => {
-    await python.writeFiles(Object.fromEntries(files))
-    return parsePysparkReply(await python.call('record_program', 'record', formatPysparkRequest(request)))
+    await python.writeFiles({ ...Object.fromEntries(files), '/clusterscope/written_files.py': writtenFilesSource })
+    const reply = parsePysparkReply(await python.call('record_program', 'record', formatPysparkRequest(request)))
+    return { ...reply, error: reply.error && explainPysparkError(reply.error, fileName, request) }
   }, options)
 }

@@ -9,6 +9,8 @@ export interface SparkProgramDraft extends CodeDraft {
   readonly language?: SparkProgramLanguage
   /** The command-line arguments of a Python program, separated by spaces. */
   readonly arguments?: string
+  /** The file that a Python program came from, for messages. */
+  readonly fileName?: string
 }
 
 /**
@@ -21,6 +23,7 @@ export const sparkProgramDraftStore = new CodeDraftStore<SparkProgramDraft>(
     program: v.string(),
     language: v.optional(v.picklist(['javascript', 'python'])),
     arguments: v.optional(v.string()),
+    fileName: v.optional(v.string()),
     files: v.optional(draftFilesSchema),
   }),
 )

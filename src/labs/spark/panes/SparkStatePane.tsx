@@ -2,6 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
+import { recordedRunOf } from '../../../protocols/spark/python/recording.ts'
 import {
   formatSparkWarning,
   printedSparkOutput,
@@ -20,6 +21,7 @@ import { findRddActionsWithLaunchedTasks } from '../model/lineageModel.ts'
 import { describeSparkNodeActivity, listCachedPartitions } from '../model/nodeText.ts'
 import { formatRecordForFigure } from '../model/recordText.ts'
 import { useSparkRun } from '../typedRun.ts'
+import { OutputFiles } from './OutputFiles.tsx'
 import { PrintedOutput } from './PrintedOutput.tsx'
 import styles from './panes.module.css'
 
@@ -32,7 +34,7 @@ const MAX_RESULT_CHARACTERS = 400
  * actions.
  */
 export function SparkStatePane() {
-  const frame = useSparkRun()?.frame
+  const { frame, scenario } = useSparkRun() ?? {}
   const selected = useSelectedNode() ?? SPARK_DRIVER_ADDRESS
   const isChosen = useView((view) => view.selected === selected)
   if (frame === undefined) return null
@@ -41,6 +43,8 @@ export function SparkStatePane() {
   const state = frame.state(node)
   const driver = sparkDriverOf(frame)
   const output = printedSparkOutput(driver)
+  const recording = scenario?.config.recording
+  const writtenFiles = recording && recordedRunOf(recording).writtenFiles
 
   return (
     <div className={styles.state}>
@@ -48,6 +52,12 @@ export function SparkStatePane() {
         <section className={styles.section}>
           <h2>Printed output</h2>
           <PrintedOutput text={output} />
+        </section>
+      )}
+      {writtenFiles && (
+        <section className={styles.section}>
+          <h2>Output files of the whole run</h2>
+          <OutputFiles {...writtenFiles} />
         </section>
       )}
       <NodeInspector

@@ -6,7 +6,7 @@ const PYTHON_SIGNS =
 
 /** Returns undefined if the program has the signs of both languages, or of neither. */
 export function detectSparkProgramLanguage(program: string): SparkProgramLanguage | undefined {
-  if (/^[ \t]*(from|import) pyspark\b/m.test(program)) return 'python'
+  if (/^[ \t]*(from|import) pyspark\b|^# %% Cell \d/m.test(program)) return 'python'
   const isPython = PYTHON_SIGNS.test(program)
   if (isPython === JAVASCRIPT_SIGNS.test(program.replace(/"[^"\n]{0,200}"|'[^'\n]{0,200}'/g, ''))) return undefined
   return isPython ? 'python' : 'javascript'

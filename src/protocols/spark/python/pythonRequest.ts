@@ -2,6 +2,7 @@
 
 import * as v from 'valibot'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import { type WRITTEN_FILE_LIMITS, writtenFilesSchema } from '../../../engine/scenario/writtenFiles.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../config.ts'
 import { checksumOfRecording, PYSPARK_RECORDING_LIMITS, pysparkWarningsSchema } from './recording.ts'
@@ -18,10 +19,15 @@ export interface PysparkRequest {
   readonly files?: readonly { readonly name: string; readonly text: string }[] | undefined
   /** Whether printed text also goes to the standard output of Python. */
   readonly hasTerminal: boolean
+  /** If present, the reply has the files that the program wrote. Python must be able to import `written_files`. */
+  readonly writtenFileLimits?: typeof WRITTEN_FILE_LIMITS
 }
 
+/** A program without a terminal is stopped when it has printed this much. */
+export const MAX_PYSPARK_OUTPUT_CHARACTERS = 5_000_000
+
 export const formatPysparkRequest = (request: PysparkRequest): string =>
-  JSON.stringify({ ...request, limits: PYSPARK_RECORDING_LIMITS })
+  JSON.stringify({ ...request, limits: PYSPARK_RECORDING_LIMITS, maxOutputCharacters: MAX_PYSPARK_OUTPUT_CHARACTERS })
 
 const { rdds, actions, partitions, records, characters } = PYSPARK_RECORDING_LIMITS
 const EXCEEDED_LIMITS = {
@@ -40,6 +46,7 @@ const replySchema = v.object({
   exceededLimit: v.nullable(v.picklist(['rdds', 'actions', 'partitions', 'records', 'characters'])),
   /** The absolute paths of the files that `textFile` has read. */
   filesRead: v.array(v.string()),
+  writtenFiles: v.nullish(writtenFilesSchema),
   run: v.optional(v.looseObject({})),
 })
 
@@ -55,10 +62,10 @@ export function parsePysparkReply(json: string): PysparkReply {
 export function createPysparkRecording(
   config: Pick<SparkConfig, 'program' | 'input'>,
   args: readonly string[],
-  { run, warnings, exceededLimit }: PysparkReply,
+  { run, warnings, writtenFiles, exceededLimit }: PysparkReply,
 ): PysparkRecording {
   if (exceededLimit !== null)
     throw new UserCodeError(`The run is too large to step through, because it ${EXCEEDED_LIMITS[exceededLimit]}.`)
-  const recording = { arguments: [...args], run: { ...run, warnings } }
+  const recording = { arguments: [...args], run: { ...run, warnings, ...(writtenFiles && { writtenFiles }) } }
   return { checksum: checksumOfRecording(config, recording), ...recording }
 }

@@ -2,6 +2,7 @@ import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import * as v from 'valibot'
 import { integerSchema, limitedListSchema, textSchema } from '../../../engine/scenario/schema.ts'
+import { writtenFilesSchema } from '../../../engine/scenario/writtenFiles.ts'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import { isObjectOrArray } from '../../../engine/text/collections.ts'
 import type { SparkConfig } from '../config.ts'
@@ -93,6 +94,7 @@ const runSchema = v.strictObject({
   printedLast: v.string(),
   cachedLast: list(amount, limits.rdds),
   warnings: pysparkWarningsSchema,
+  writtenFiles: v.exactOptional(writtenFilesSchema),
 })
 
 export type RecordedPysparkRun = v.InferOutput<typeof runSchema>
@@ -141,7 +143,9 @@ function isConsistent({ rdds, shuffles, actions }: RecordedPysparkRun): boolean 
 export function findRecordingProblem(config: SparkConfig, recording: PysparkRecording): string | undefined {
   const parsed = v.safeParse(runSchema, recording.run, { abortEarly: true })
   if (!parsed.success) return `The recording is damaged at ${v.getDotPath(parsed.issues[0])?.slice(0, 100)}.`
-  if (JSON.stringify(recording.run).length > MAX_RUN_CHARACTERS) return 'The recording is too large.'
+  // The written files have their own limit.
+  if (JSON.stringify({ ...recording.run, writtenFiles: undefined }).length > MAX_RUN_CHARACTERS)
+    return 'The recording is too large.'
   if (!isConsistent(parsed.output)) return 'The recording is damaged: its lineage and its actions do not fit together.'
   return checksumOfRecording(config, recording) === recording.checksum
     ? undefined

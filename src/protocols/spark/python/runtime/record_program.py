@@ -7,6 +7,7 @@ import contextlib
 import io
 import json
 import os
+import shutil
 import sys
 import tempfile
 import traceback
@@ -14,6 +15,7 @@ import types
 from pathlib import Path
 from typing import Any, Iterator, TextIO
 
+from notebook_cells import is_notebook, run_notebook
 from pyspark import SparkContext
 from pyspark.application import Application
 from pyspark.hashing import stable_hash
@@ -22,19 +24,31 @@ from pyspark.refusals import LabError, explain_failed_import
 from pyspark.sql import SparkSession
 
 RUNTIME_FOLDER = os.path.dirname(os.path.abspath(__file__))
+INPUT_FILE_TIME = 1_000_000_000
+
+
+class OutputLimitExceeded(BaseException):
+    """Not an Exception, so that the program's `except Exception` does not catch it."""
 
 
 class RecordedOutput(io.TextIOBase):
-    """Records the printed text, and passes it on to the terminal if there is one."""
+    """Records the printed text, and passes it on to the terminal if there is one. A terminal takes any amount."""
 
     encoding = 'utf-8'
 
-    def __init__(self, recorder: Recorder, terminal: TextIO | None) -> None:
+    def __init__(self, recorder: Recorder, terminal: TextIO | None, max_characters: int) -> None:
         self.recorder = recorder
         self.terminal = terminal
+        self.remaining = max_characters
 
     def write(self, text: str) -> int:
-        self.recorder.add_output(text)
+        if not isinstance(text, str):
+            raise TypeError(f'write() argument must be str, not {type(text).__name__}')
+        if self.remaining > 0:
+            self.recorder.add_output(text[: self.remaining])
+        self.remaining -= len(text)
+        if self.remaining < 0 and not self.terminal:
+            raise OutputLimitExceeded()
         return self.terminal.write(text) if self.terminal else len(text)
 
     def reconfigure(self, **_settings: object) -> None:
@@ -45,20 +59,49 @@ class RecordedOutput(io.TextIOBase):
             self.terminal.flush()
 
 
+def write_input_file(folder: str, name: str, text: str) -> None:
+    path = Path(folder, *(part for part in name.split('/') if part != '..'))
+    path.parent.mkdir(parents=True, exist_ok=True)
+    content = text.encode(errors='replace')
+    # A scenario holds the decompressed text of a .gz file.
+    if name.endswith('.gz'):
+        import gzip
+
+        content = gzip.compress(content, mtime=0)
+    path.write_bytes(content)
+    # Any change by the program now gives the file a later time, even if the clock is coarse.
+    os.utime(path, (INPUT_FILE_TIME, INPUT_FILE_TIME))
+
+
 @contextlib.contextmanager
-def folder_with_files(files: list[dict[str, str]]) -> Iterator[None]:
+def folder_with_files(files: list[dict[str, str]], keeps_output: bool) -> Iterator[None]:
     """Makes a temporary folder with a scenario's input files the working directory."""
-    previous = os.getcwd()
-    with tempfile.TemporaryDirectory() as folder:
+    previous, folder = os.getcwd(), tempfile.mkdtemp(prefix='clusterscope-files-')
+    try:
         for file in files:
-            path = Path(folder, *(part for part in file['name'].split('/') if part != '..'))
-            path.parent.mkdir(parents=True, exist_ok=True)
-            path.write_bytes(file['text'].encode(errors='replace'))
+            write_input_file(folder, file['name'], file['text'])
         os.chdir(folder)
-        try:
+        yield
+    finally:
+        os.chdir(previous)
+        times = (path.stat().st_mtime for path in Path(folder).rglob('*') if path.is_file())
+        if keeps_output and any(time != INPUT_FILE_TIME for time in times):
+            print(f'The files that the program wrote are in {folder}', file=sys.stderr)
+        else:
+            shutil.rmtree(folder, ignore_errors=True)
+
+
+@contextlib.contextmanager
+def collecting_written_files(reply: dict[str, Any], limits: dict[str, int]) -> Iterator[None]:
+    # Only the page has this module, which is sandbox/python/written_files.py.
+    from written_files import WrittenFiles
+
+    folder, written = os.getcwd(), WrittenFiles()
+    try:
+        with written:
             yield
-        finally:
-            os.chdir(previous)
+    finally:
+        reply['writtenFiles'] = written.collect(folder, limits)
 
 
 def execute(source: str, path: str, arguments: list[str]) -> None:
@@ -74,7 +117,10 @@ def execute(source: str, path: str, arguments: list[str]) -> None:
     # The runtime comes first, so that an installed PySpark cannot replace it.
     sys.path = [RUNTIME_FOLDER, os.path.dirname(os.path.abspath(path)), *sys.path]
     try:
-        exec(compile(source, path, 'exec', dont_inherit=True), vars(program))
+        if is_notebook(source):
+            run_notebook(source, path, vars(program))
+        else:
+            exec(compile(source, path, 'exec', dont_inherit=True), vars(program))
     except SystemExit as stop:
         if stop.code not in (None, 0):
             raise
@@ -94,6 +140,8 @@ def describe_error(error: BaseException, path: str) -> dict[str, Any]:
         reason = str(error)
     elif isinstance(error, ImportError):
         reason = explain_failed_import(error) or reason
+    elif isinstance(error, FileNotFoundError) and Application.current.files.scenario_files is not None:
+        reason += '. The program has only its input files, and none of the folders of your computer or Colab.'
     elif isinstance(error, MemoryError):
         reason = 'The program uses too much memory.'
     elif hasattr(error, 'spark_operation'):
@@ -110,16 +158,18 @@ def record(request_json: str) -> str:
     recorder = Recorder(path, request['limits'])
     application = Application.start(recorder, request['parallelism'], files and [file['name'] for file in files])
     has_terminal = request['hasTerminal']
-    output = RecordedOutput(recorder, sys.stdout if has_terminal else None)
+    output = RecordedOutput(recorder, sys.stdout if has_terminal else None, request['maxOutputCharacters'])
     reply: dict[str, Any] = {}
     try:
         with contextlib.ExitStack() as stack:
             if files is not None:
-                stack.enter_context(folder_with_files(files))
+                stack.enter_context(folder_with_files(files, keeps_output=has_terminal))
+            if 'writtenFileLimits' in request:
+                stack.enter_context(collecting_written_files(reply, request['writtenFileLimits']))
             stack.enter_context(contextlib.redirect_stdout(output))
             stack.enter_context(contextlib.redirect_stderr(sys.stderr if has_terminal else output))
             execute(request['source'], path, request['arguments'])
-    except (Exception, SystemExit) as error:
+    except (Exception, SystemExit, OutputLimitExceeded) as error:
         reply['error'] = describe_error(error, path)
     reply.update(recorder.finish(), filesRead=application.files.paths_read)
     return json.dumps(reply)

@@ -41,17 +41,37 @@ def find_files(pattern: str) -> list[str]:
     return sorted(path for path in matches + children if os.path.isfile(path) and os.path.basename(path)[0] not in '_.')
 
 
+def find_colab_files(pattern: str) -> list[str]:
+    """Looks for a file of Colab's folder /content in the working directory."""
+    parts = pattern.split('/')[2:] if pattern.startswith('/content/') else []
+    return next(filter(None, (find_files('/'.join(parts[start:])) for start in range(len(parts)))), [])
+
+
+def read_gzip_lines(path: str) -> Iterator[str]:
+    # Pyodide compiles each module that it imports, which is slow.
+    import gzip
+    import zlib
+
+    try:
+        with gzip.open(path, 'rt', encoding='utf-8-sig', errors='replace') as file:
+            yield from (line.removesuffix('\n') for line in file)
+    except (gzip.BadGzipFile, EOFError, zlib.error):
+        raise LabError(f'{os.path.basename(path)} is damaged, or it is not a gzip file.') from None
+
+
 class TextFiles:
     def __init__(self, scenario_files: list[str] | None, warn: Callable[[str, str], None]) -> None:
         self.paths_read: list[str] = []
-        self._scenario_files = scenario_files
+        self.scenario_files = scenario_files
         self._warn = warn
         self._unmatched_pattern: str | None = None
 
     def _resolve(self, pattern: str) -> list[str]:
-        names = self._scenario_files
+        names = self.scenario_files
         if not names:
             found = find_files(pattern)
+            if not found and (found := find_colab_files(pattern)):
+                self._warn('inputPath', f'The path "{pattern}" ignores its folder and reads {", ".join(found)}.')
             if not found:
                 raise LabError(f'No input file matches the path "{pattern}".')
             return found
@@ -65,6 +85,8 @@ class TextFiles:
                 return found
         if len(names) > 1:
             raise LabError(f'No input file matches the path "{pattern}". The input files are: {", ".join(names)}.')
+        if names == [UNNAMED_INPUT] and os.path.getsize(UNNAMED_INPUT) == 0:
+            raise LabError(f'No input file matches the path "{pattern}". Add the file to the input files.')
         first = self._unmatched_pattern = self._unmatched_pattern or pattern
         if first != pattern:
             raise LabError(f'The program reads "{first}" and "{pattern}", but it has only one input file. Add both.')
@@ -80,12 +102,13 @@ class TextFiles:
         split_bytes = min(max(1, sum(map(os.path.getsize, found)) // min_splits), MAX_SPLIT_BYTES)
         splits = []
         for path in map(os.path.abspath, found):
-            if path.endswith(('.gz', '.bz2')):
-                raise LabError(f'The lab does not read compressed files. Unpack {os.path.basename(path)} first.')
+            if path.endswith('.bz2'):
+                raise LabError(f'The lab reads .gz files, but not .bz2 files. Unpack {os.path.basename(path)} first.')
             if path not in self.paths_read:
                 self.paths_read.append(path)
             file, size, offset = self.paths_read.index(path), os.path.getsize(path), 0
-            while (size - offset) / split_bytes > MAX_LAST_SPLIT_RATIO:
+            # A gzip file can only be decompressed from its start, so it is one split.
+            while not path.endswith('.gz') and (size - offset) / split_bytes > MAX_LAST_SPLIT_RATIO:
                 splits.append(Split(file, offset, split_bytes))
                 offset += split_bytes
             splits.append(Split(file, offset, size - offset))
@@ -93,6 +116,9 @@ class TextFiles:
 
     def read(self, split: Split) -> Iterator[str]:
         """A split skips its first line, and reads every later line that starts inside it or directly after it."""
+        if self.paths_read[split.file].endswith('.gz'):
+            yield from read_gzip_lines(self.paths_read[split.file])
+            return
         with open(self.paths_read[split.file], 'rb') as file:
             file.seek(split.offset)
             lines = (file.read(split.length) + file.readline()).splitlines(keepends=True)
@@ -105,7 +131,7 @@ class TextFiles:
     def check_output_folder(self, path: str) -> str:
         """Returns the local path of a folder that the program may create."""
         folder = local_path(path)
-        if self._scenario_files is not None:
+        if self.scenario_files is not None:
             folder = '/'.join(part for part in folder.split('/') if part not in ('', '..'))
         elif '://' in folder:
             raise LabError(f'The lab writes only local files, so it cannot write to "{path}".')

@@ -14,10 +14,11 @@ from typing import Any, Iterator
 from .resultiterable import ResultIterable
 
 MAX_SAFE_INTEGER = 2**53 - 1
+MAX_LISTED_COMMANDS = 20
 
 
 class Recorder:
-    """After the run has exceeded a limit, the program goes on, but only its warnings are recorded."""
+    """After the run has exceeded a limit, the program goes on, but only its output and warnings are recorded."""
 
     def __init__(self, program_path: str, limits: dict[str, int]) -> None:
         self.program_path = program_path
@@ -27,6 +28,7 @@ class Recorder:
         self._rdds: list[dict[str, Any]] = []
         self._actions: list[dict[str, Any]] = []
         self._warnings: dict[tuple[str, int], dict[str, Any]] = {}
+        self._skipped_commands: dict[int, str] = {}
         self._iterations: collections.Counter[object] = collections.Counter()
         self._cached: set[int] = set()
         self._output: list[str] = []
@@ -68,8 +70,20 @@ class Recorder:
         self._warnings.setdefault((code, line), {'code': code, 'line': line, 'text': text})
 
     def add_output(self, text: str) -> None:
-        if self._add_characters(len(text)):
-            self._output.append(text)
+        self._output.append(text)
+        self._characters += len(text)
+
+    def add_skipped_command(self, command: str, line: int) -> None:
+        self._skipped_commands[line] = command if len(command) <= 40 else f'{command[:40]}…'
+
+    def _warn_about_skipped_commands(self) -> None:
+        """One warning lists them all, so that they do not displace the warnings about mistakes."""
+        lines = sorted(self._skipped_commands)
+        commands = list(dict.fromkeys(self._skipped_commands[line] for line in lines))
+        rest = f'; and {len(commands) - MAX_LISTED_COMMANDS} more' if len(commands) > MAX_LISTED_COMMANDS else ''
+        if commands:
+            listed = '; '.join(commands[:MAX_LISTED_COMMANDS]) + rest
+            self.warn('skippedCommands', f'The lab skipped these notebook commands: {listed}', lines[0])
 
     def add_rdd(self, **fields: Any) -> int:
         frame = self._calling_frame()
@@ -140,6 +154,8 @@ class Recorder:
         self._check('actions', len(self._actions))
 
     def finish(self) -> dict[str, Any]:
+        self._check('characters', self._characters)
+        self._warn_about_skipped_commands()
         printed_last = ''.join(self._output)
         reply = {
             'warnings': list(self._warnings.values()),

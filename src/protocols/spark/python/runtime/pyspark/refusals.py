@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from types import ModuleType
 from typing import Any, NoReturn
 
 RDD_ONLY = 'The lab runs only RDD programs, without DataFrames, SQL, streaming or MLlib.'
@@ -37,6 +38,20 @@ class DriverObject:
             'A function that runs in a task cannot use an RDD or the Spark context. '
             'Use join, or collect the data first and broadcast it.'
         )
+
+
+class DataFrameName(ModuleType):
+    """A module, class or function of pyspark.sql. Only a call is refused, so the code before the call still runs."""
+
+    __all__: list[str] = []
+
+    def __getattr__(self, name: str) -> DataFrameName:
+        if name.startswith('_'):
+            raise AttributeError(name)
+        return DataFrameName(f'{self.__name__}.{name}')
+
+    def __call__(self, *_arguments: object, **_options: object) -> NoReturn:
+        raise LabError(f'The lab does not support {self.__name__}. {RDD_ONLY}')
 
 
 def explain_failed_import(error: ImportError) -> str | None:

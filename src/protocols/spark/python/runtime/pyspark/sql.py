@@ -2,9 +2,17 @@
 
 from __future__ import annotations
 
+import sys
+
 from .conf import SparkConf
 from .context import SparkContext
-from .refusals import DriverObject
+from .refusals import DataFrameName, DriverObject
+
+# Many RDD programs import these names at the top, and use them late or never.
+Row, DataFrame, SQLContext, Window, functions, types, window = (
+    DataFrameName(f'{__name__}.{name}') for name in 'Row DataFrame SQLContext Window functions types window'.split()
+)
+sys.modules.update({module.__name__: module for module in (functions, types, window)})
 
 
 class Builder(DriverObject):

@@ -1,0 +1,44 @@
+import { useEffect, useRef } from 'react'
+import { formatProgramPosition } from '../../../protocols/spark/python/notebook.ts'
+import styles from '../../../ui/code-editor/EditorDialog.module.css'
+import { OutputFiles } from '../panes/OutputFiles.tsx'
+import { PrintedOutput } from '../panes/PrintedOutput.tsx'
+import type { PythonResults } from './checkProgram.ts'
+
+interface ProgramResultsProps {
+  readonly program: string
+  readonly results: PythonResults
+  /** Whether the program has just run. Its results may be below a long program, so they scroll into view. */
+  readonly isNew: boolean
+}
+
+/** The printed output, the files and the warnings of a Python program, in the editor. */
+export function ProgramResults({ program, results: { output, writtenFiles, warnings }, isNew }: ProgramResultsProps) {
+  const section = useRef<HTMLDivElement>(null)
+  useEffect(() => {
+    if (isNew) section.current?.scrollIntoView({ block: 'center' })
+  }, [isNew])
+  if (output === '' && !writtenFiles && warnings.length === 0) return null
+  return (
+    <div ref={section} className={styles.column}>
+      {output !== '' && (
+        <>
+          <h3>Printed output</h3>
+          <PrintedOutput text={output} />
+        </>
+      )}
+      {writtenFiles && (
+        <>
+          <h3>Output files</h3>
+          <OutputFiles {...writtenFiles} />
+        </>
+      )}
+      {warnings.length > 0 && <h3>Warnings</h3>}
+      {warnings.map(({ line, text }, i) => (
+        <p key={i}>
+          In {formatProgramPosition(program, line)}: {text}
+        </p>
+      ))}
+    </div>
+  )
+}
