@@ -182,9 +182,10 @@ print(lines.filter(lambda s: 'ERROR' in s).count(), 'errors')`
 
 test('pasted Python runs once, and its link replays without Python', async ({ page }) => {
   await open(page, LAZY)
-  await runProgram(page, `${PYSPARK}\nlines.toDF()`)
+  await runProgram(page, `${PYSPARK}\nopen('answer.txt', 'w').write('42')\nlines.toDF()`)
   await expect(programEditor.errorLine(page)).toHaveText('lines.toDF()', { timeout: 60_000 })
   await expect(sparkPanes.output(page)).toHaveText('3 errors')
+  await expect(sparkPanes.writtenFile(page, 'answer.txt')).toHaveText('42')
   await expect(programEditor.arguments(page)).toHaveValue('log.txt')
   await expectNoViolations(page, 'the program editor in Python')
   await programEditor.filePicker(page).setInputFiles({ name: 'a.py', mimeType: '', buffer: Buffer.from(PYSPARK) })

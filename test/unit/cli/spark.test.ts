@@ -1,8 +1,10 @@
 /** @module-tag slow */
 import { spawnSync } from 'node:child_process'
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import { beforeEach, describe, expect, inject, test } from 'vitest'
+import { ROOT } from '../../docs/support/pages.ts'
 import { requirePython } from '../../support/python.ts'
 import { createJobFolder } from '../../support/streamingRunner.ts'
 
@@ -48,6 +50,53 @@ describe('the verb spark', () => {
     expect(runCli(folder, 'run', 'a.json')).toMatchObject({ status: 2, stderr: expect.stringContaining('spark FILE') })
     expect(runCli(folder, 'spark', 'a.json', '--scenario', 'b.json').stderr).toContain('[8,10]')
     expect(JSON.parse(runCli(folder, 'run', 'b.json').stdout).results).toEqual([[8, 10]])
+  })
+
+  // PySpark 4.1.2 printed these values for the notebook's Python statements.
+  test('runs a Colab notebook, and leaves the file on disk that the notebook never closes', () => {
+    const read = (name: string) => readFileSync(`${ROOT}test/pyspark/notebook/${name}`, 'utf8')
+    const folder = createJobFolder({})
+    writeFileSync(join(folder, 'hw.ipynb'), `\uFEFF${read('rides.ipynb')}`)
+    writeFileSync(join(folder, 'rides.csv'), read('rides.csv'))
+    const output = `Out[4]: 'ride,station,minutes,rider'
+Out[6]: 10
+Out[7]: [('Église', 41.5), ('Mill Road, North', 22.5), ('Harbor', 12.5)]
+guests: 40%
+`
+    const { status, stdout, stderr } = runCli(folder, 'spark', 'hw.ipynb', '--scenario', 'run.json')
+    expect({ status, stdout }).toEqual({ status: 0, stdout: output })
+    expect(stderr).toMatch(/hw\.ipynb, cell 1, line 1: Warning: .*!pip install.*drive\.mount.*%matplotlib/)
+    expect(readFileSync(join(folder, 'q1.txt'), 'utf8')).toBe(
+      'Église\t41.5\nMill Road, North\t22.5\nHarbor\t12.5\nCampus\t10.0\n',
+    )
+    expect(JSON.parse(runCli(folder, 'run', 'run.json').stdout)).toMatchObject({ status: 'done', output })
+
+    const kept = /are in (.*)/.exec(runCli(folder, 'spark', 'run.json').stderr)?.[1]
+    expect(readFileSync(join(kept, 'q1.txt'), 'utf8')).toContain('Harbor')
+    rmSync(kept, { recursive: true })
+  })
+
+  test('reads a .gz file as one partition, also from the saved scenario', () => {
+    const program = "lines = sc.textFile('a.txt.gz', 4)\nprint(lines.getNumPartitions(), lines.collect())"
+    const folder = createJobFolder({ 'a.py': program, 'count.py': "print(sc.textFile('big.gz').count())" })
+    writeFileSync(join(folder, 'a.txt.gz'), gzipSync('red\r\ngreen\nblue\n'))
+    const expected = { status: 0, stdout: "1 ['red', 'green', 'blue']\n" }
+    expect(runCli(folder, 'spark', 'a.py', '--scenario', 'a.json')).toMatchObject(expected)
+    expect(runCli(folder, 'spark', 'a.json')).toMatchObject(expected)
+
+    writeFileSync(join(folder, 'a.txt.gz'), 'plain text')
+    expect(runCli(folder, 'spark', 'a.py').stderr).toContain('a.txt.gz is damaged')
+    writeFileSync(join(folder, 'big.gz'), gzipSync('a'.repeat(3e6)))
+    expect(runCli(folder, 'spark', 'count.py', '--scenario', 'b.json').stderr).toContain('larger than 2 MB')
+  })
+
+  test('names the cell of an error, and explains Python 2', () => {
+    const cells = ['1 + 1', 'a = 1\nprint a'].map((source) => ({ cell_type: 'code', source }))
+    expect(runCli(createJobFolder({ 'a.ipynb': JSON.stringify({ cells }) }), 'spark', 'a.ipynb')).toMatchObject({
+      status: 1,
+      stdout: 'Out[1]: 2\n',
+      stderr: expect.stringMatching(/^a\.ipynb, cell 2, line 2: SyntaxError.*\n.*Python 2.*\n {2}Line 2: write print/),
+    })
   })
 
   test('refuses a scenario with a JavaScript program, also by its built-in name', () => {

@@ -1,12 +1,13 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
-import { formatProgramPosition } from '../../../protocols/spark/python/notebook.ts'
+import { findNotebookPosition, formatProgramPosition } from '../../../protocols/spark/python/notebook.ts'
 import {
   detectSparkProgramLanguage,
   type SparkProgramLanguage,
 } from '../../../protocols/spark/python/programLanguage.ts'
 import { printedOutputOf, recordedRunOf } from '../../../protocols/spark/python/recording.ts'
+import { revealPane } from '../../../store/sidebar.ts'
 import { ArchivedDraftDropdownItems } from '../../../ui/code-editor/ArchivedDraftDropdownItems.tsx'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJavaScriptLanguage.ts'
@@ -101,7 +102,8 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
   }
   const openFiles = async (chosen: readonly File[]) => {
     const { program, others, problems } = await readProgramFiles(chosen)
-    if (program) replace(draft, 'Opened the program.')
+    if (program && isEdited) drafts.keepAsEarlier()
+    setFailure(undefined)
     if (program || others.length > 0) edit((old) => addFilesToSparkDraft(scenario, old, program, others))
     if (problems.length > 0) setFailure({ error: new UserCodeError(problems.join(' ')), program: draft.program })
   }
@@ -114,6 +116,9 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
         drafts.finish(() =>
           editSparkScenario('the program', (old) => applySparkDraft(old, draft, outcome.recording), 0),
         )
+        // Only the State panel shows the written files, and the values of all cells.
+        const run = outcome.recording && recordedRunOf(outcome.recording)
+        if (run?.writtenFiles || (run && findNotebookPosition(draft.program, 1))) revealPane('State')
         onClose()
       },
     )
@@ -171,7 +176,9 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
               />
             </label>
           )}
-          {results && <ProgramResults program={lastProgram} results={results} isNew={!!failure} />}
+          {results && (
+            <ProgramResults program={lastProgram} results={results} scrollsIntoView={!!failure?.whyNotRecorded} />
+          )}
           <p className={styles.note}>
             {HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>
           </p>

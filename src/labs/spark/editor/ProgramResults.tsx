@@ -8,16 +8,20 @@ import type { PythonResults } from './checkProgram.ts'
 interface ProgramResultsProps {
   readonly program: string
   readonly results: PythonResults
-  /** Whether the program has just run. Its results may be below a long program, so they scroll into view. */
-  readonly isNew: boolean
+  /** The results may be below a long program. */
+  readonly scrollsIntoView: boolean
 }
 
 /** The printed output, the files and the warnings of a Python program, in the editor. */
-export function ProgramResults({ program, results: { output, writtenFiles, warnings }, isNew }: ProgramResultsProps) {
+export function ProgramResults({
+  program,
+  results: { output, writtenFiles, warnings },
+  scrollsIntoView,
+}: ProgramResultsProps) {
   const section = useRef<HTMLDivElement>(null)
   useEffect(() => {
-    if (isNew) section.current?.scrollIntoView({ block: 'center' })
-  }, [isNew])
+    if (scrollsIntoView) section.current?.scrollIntoView({ block: 'center' })
+  }, [scrollsIntoView])
   if (output === '' && !writtenFiles && warnings.length === 0) return null
   return (
     <div ref={section} className={styles.column}>

@@ -87,7 +87,7 @@ export function addFilesToSparkDraft(
   program: InputFileDraft | undefined,
   others: readonly InputFileDraft[],
 ): SparkProgramDraft {
-  const hasOwnInput = draft.files !== undefined || 'files' in (scenario.config.input ?? {})
+  const hasOwnInput = draft.files !== undefined || scenario.config.recording !== undefined
   // A program that comes with its own input needs none of the earlier files. A notebook often downloads its input,
   // and must not silently read a lesson's text instead.
   const startsEmpty = program && (!others.every(isPythonFileName) || (/\.ipynb$/i.test(program.name) && !hasOwnInput))

@@ -80,7 +80,8 @@ def parse_cell(cell: list[str], path: str) -> ast.Module:
 def remove_line_command(cell: list[str], index: int) -> None:
     line = cell[index]
     indentation, timed = line[: -len(line.lstrip())], TIMED_STATEMENT.match(line.strip())
-    Application.current.recorder.add_skipped_command('%time (its statement ran)' if timed else line.strip(), index + 1)
+    description = '%time (its statement ran)' if timed else line.strip(' \t\\')
+    Application.current.recorder.add_skipped_command(description, index + 1)
     cell[index] = indentation + (f'{timed[1] or ""}{timed[2]}' if timed else 'pass')
     while not timed and line.endswith('\\') and index + 1 < len(cell):
         index += 1

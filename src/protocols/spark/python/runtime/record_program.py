@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import builtins
 import contextlib
+import gc
 import io
 import json
 import os
@@ -126,6 +127,10 @@ def execute(source: str, path: str, arguments: list[str]) -> None:
             raise
     finally:
         sys.modules['__main__'], sys.argv, sys.path = saved
+        # Many programs never close their files. The garbage collector may drop a file's buffer without writing it.
+        for file in (item for item in gc.get_objects() if type(item) in (io.TextIOWrapper, io.BufferedWriter)):
+            with contextlib.suppress(OSError, ValueError):
+                file.flush()
 
 
 def describe_error(error: BaseException, path: str) -> dict[str, Any]:

@@ -1,0 +1,111 @@
+/** @module-tag slow */
+// Runs programs in Pyodide as the editor does.
+import { gzipSync } from 'node:zlib'
+import { loadPyodide } from 'pyodide'
+import { beforeAll, describe, expect, test } from 'vitest'
+import { WRITTEN_FILE_LIMITS } from '../../../../src/engine/scenario/writtenFiles.ts'
+import { readProgramFiles } from '../../../../src/labs/spark/editor/readProgramFiles.ts'
+import { explainPysparkError } from '../../../../src/protocols/spark/python/explainPysparkError.ts'
+import { convertNotebookToProgram } from '../../../../src/protocols/spark/python/notebook.ts'
+import {
+  createPysparkRecording,
+  formatPysparkRequest,
+  parsePysparkReply,
+} from '../../../../src/protocols/spark/python/pythonRequest.ts'
+import { findRecordingProblem } from '../../../../src/protocols/spark/python/recording.ts'
+import { ROOT } from '../../../docs/support/pages.ts'
+
+let record: (request: string) => string
+beforeAll(async () => {
+  const pyodide = await loadPyodide()
+  pyodide.mountNodeFS('/runtime', `${ROOT}src/protocols/spark/python/runtime`)
+  pyodide.mountNodeFS('/sandbox', `${ROOT}src/sandbox/python`)
+  record = pyodide.runPython(
+    'import sys\nsys.dont_write_bytecode = True\nsys.path += ["/runtime", "/sandbox"]\nfrom record_program import record\nrecord',
+  )
+}, 120_000)
+
+function run(source: string, files = [{ name: 'input', text: '' }]) {
+  const request = { source, path: 'program.py', arguments: [], parallelism: 3, files, hasTerminal: false }
+  const reply = parsePysparkReply(record(formatPysparkRequest({ ...request, writtenFileLimits: WRITTEN_FILE_LIMITS })))
+  return { ...reply, error: reply.error && explainPysparkError(reply.error, 'my hw.py', request) }
+}
+
+const notebookOf = (...sources: string[]) =>
+  JSON.stringify({ cells: sources.map((source) => ({ cell_type: 'code', source })) })
+
+describe('a notebook', () => {
+  test.for([
+    [['sc.parallelize([1, 2, 3]).sum()'], 'Out[1]: 6\n'],
+    [['"é"; # hidden', 'None', ' ', '1\n"é" # shown;'], "Out[3]: 'é'\n"],
+    [['%%bash\necho "it\'s"', '%%time\n%time a = 2\na'], 'Out[2]: 2\n'],
+    [["pip install pyspark\nif True:\n    !echo it's (\nx = !ls\n(7\n% 4)"], 'Out[1]: 3\n'],
+    [['"""\n!a\n%b"""'], "Out[1]: '\\n!a\\n%b'\n"],
+    [['%%writefile a.txt\nx\ny', '  display(open("a.txt").read())'], "'x\\ny\\n'\n"],
+  ] as const)('with the cells %j prints %j', ([cells, output]) => {
+    const reply = run(convertNotebookToProgram('a.ipynb', notebookOf(...cells)))
+    expect(reply).toMatchObject({ error: undefined, output })
+  })
+
+  test.for([
+    ['{"cells": ', /not a valid notebook/],
+    ['{"nbformat": 3, "worksheets": []}', /format 4/],
+    ['{"metadata": {"kernelspec": {"language": "scala"}}, "cells": []}', /written in scala/],
+    ['{"cells": [{"cell_type": "markdown", "source": "a"}]}', /no code cells/],
+  ] as const)('%s is refused', async ([json, problem]) => {
+    const read = await readProgramFiles([new File([json], 'a.ipynb'), new File(['a'], 'a.txt')])
+    expect(read).toEqual({ others: [], problems: [expect.stringMatching(problem)] })
+  })
+})
+
+test('dropped .gz files are decompressed, up to the limit on input', async () => {
+  const { program, others, problems } = await readProgramFiles([
+    new File([gzipSync('red\n')], 'a.txt.gz'),
+    new File([gzipSync('a'.repeat(3e6))], 'large.gz'),
+    new File(['plain'], 'plain.gz'),
+    new File([notebookOf('sc.textFile("a.txt.gz").collect()')], 'a.ipynb'),
+  ])
+  expect(problems).toEqual([expect.stringMatching(/large.gz.*2 MB/), expect.stringMatching(/decompress plain.gz/)])
+  expect(run(program.text, [...others]).output).toBe("Out[1]: ['red']\n")
+})
+
+test('the recording has the files that a program wrote, even if it never closed them', () => {
+  const program = `out = open('report.txt', 'w')
+out.write('share of elm: %.2f' % (sc.parallelize(['elm', 'oak', 'elm']).countByValue()['elm'] / 3))
+open('/tmp/bytes', 'wb').write(b'\\xff')
+open('large', 'w').write('a' * 7_000_000)`
+  const recording = createPysparkRecording({ program }, [], run(program))
+  expect(findRecordingProblem({ executors: 3, program }, recording)).toBeUndefined()
+  expect(recording.run.writtenFiles).toEqual({
+    files: [
+      { name: '/tmp/bytes', bytes: 1, base64: '/w==' },
+      { name: 'large', bytes: 7_000_000 },
+      { name: 'report.txt', bytes: 18, text: 'share of elm: 0.67' },
+    ],
+    omittedCount: 0,
+  })
+})
+
+test('output and files survive the first use of a DataFrame', () => {
+  const { error, output, writtenFiles } = run(`from pyspark.sql.functions import col
+sc.parallelize([1], 1).saveAsTextFile('out')
+print('before')
+spark.createDataFrame([])`)
+  expect({ line: error.line, output }).toEqual({ line: 4, output: 'before\n' })
+  expect(writtenFiles.files).toContainEqual({ name: 'out/part-00000', bytes: 2, text: '1\n' })
+})
+
+test('a run that is too large for a recording keeps its output', { timeout: 60_000 }, () => {
+  const reply = run(`pairs = sc.parallelize(range(90000)).map(lambda n: (n % 7, n)).map(tuple).map(tuple)
+print('largest group:', pairs.groupByKey().mapValues(len).values().max())`)
+  expect(reply).toMatchObject({ exceededLimit: 'characters', output: 'largest group: 12858\n' })
+})
+
+test.for([
+  ['sc.parallelize([(1, 2)]).map(lambda (tree, n): n)', /my hw.py is written in Python 2.*\n {2}Line 1: write lambda/],
+  ['import numpy', /page has no numpy.*npx clusterscope spark 'my hw.py'$/s],
+  ['while True: print("a" * 999)', /^my hw.py .*may loop forever/],
+  ['sc.textFile("downloaded.csv")', /No input file matches/],
+] as const)('the error of %s names its cause', ([source, reason]) => {
+  expect(run(source).error).toMatchObject({ line: 1, reason: expect.stringMatching(reason) })
+})
