@@ -18,7 +18,7 @@ export function explainPythonError({ name, source, error, localCommand }: Failed
   if (localCommand === undefined)
     return `Install the package that provides ${missing} for this Python. ${ownModule} put it next to the program.`
   return [
-    `The page has no ${missing}, because it has only Python’s standard library. ${ownModule} drop it here too.`,
+    `The page has no ${missing}, because it has only Python’s standard library. ${ownModule} drop it together with the program.`,
     'To use the packages that are installed on your computer, run this command:',
     localCommand,
   ].join('\n')
