@@ -1,7 +1,7 @@
 """Runs the programs of python-programs.md in real PySpark, and writes the results to python-recorded.json.
 
 Run it like record.py. It runs only the programs that have changed, in one JVM. Spark's event log gives the jobs, stages
-and tasks.
+and tasks. It also records the public names of RDD and SparkContext.
 """
 
 import contextlib
@@ -14,13 +14,14 @@ import sys
 import tempfile
 from pathlib import Path
 
-from pyspark import SparkContext, __version__
+from pyspark import RDD, SparkContext, __version__
 
 FOLDER = Path(__file__).resolve().parent
 RECORDED = FOLDER / 'python-recorded.json'
 PAGE = (FOLDER / 'python-programs.md').read_text()
 INPUTS = re.findall(r'^```text title="(.*?)"\n(.*?)^```$', PAGE, re.M | re.S)
 PROGRAMS = re.findall(r'^## (.*?)\n\n```python(?: args="(.*?)")?\n(.*?)^```$', PAGE, re.M | re.S)
+NAMES = {kind.__name__: [name for name in dir(kind) if name[0] != '_'] for kind in (RDD, SparkContext)}
 
 
 def configure_spark(events):
@@ -88,4 +89,5 @@ with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
         fingerprint = fingerprint_of(source, arguments, *(text for _, text in INPUTS))
         if programs[title].get('fingerprint') != fingerprint:
             programs[title] = {'fingerprint': fingerprint, **record(arguments, source, events)}
-        RECORDED.write_text(json.dumps({'version': __version__, 'programs': programs}, ensure_ascii=False) + '\n')
+        recorded = {'version': __version__, 'names': NAMES, 'programs': programs}
+        RECORDED.write_text(json.dumps(recorded, ensure_ascii=False) + '\n')

@@ -101,8 +101,9 @@ function formatScenario(title: string, { config, document }: ProgramFile, args: 
 /** A program for the pyspark shell prints nothing, because the shell shows the value of each action. */
 function printActionResults(reply: PysparkReply): void {
   if (reply.run === undefined || reply.output !== '') return
-  for (const { operation, line, result, returnsNothing, sortPreparation } of recordedRunOf({ run: reply.run }).actions)
-    if (!returnsNothing && !sortPreparation)
+  for (const { operation, line, result, returnsNothing, sortPreparation, purpose } of recordedRunOf({ run: reply.run })
+    .actions)
+    if (!returnsNothing && !sortPreparation && !purpose)
       console.error(`${operation}() in line ${line}: ${JSON.stringify(result).slice(0, 1000)}`)
 }
 

@@ -29,7 +29,12 @@ export const sparkDriverSentences: SentencesByFactKind<SparkDriverFact> = {
   }),
   rddsDefined({ rdds }) {
     const last = rdds.at(-1) as Rdd
-    const called = rdds.filter((rdd) => !rdd.isInternal || rdd === last)
+    // One call of randomSplit creates several RDDs.
+    const called = rdds.filter(
+      (rdd, i) =>
+        (!rdd.isInternal || rdd === last) &&
+        (rdd.operation !== 'randomSplit' || rdds[i - 1]?.operation !== rdd.operation),
+    )
     const subject = joinSentences(called.map(({ operation }) => [`${operation}()`]))
     const added = `${called.length > 1 ? 'add' : 'adds'} ${rdds.length > 1 ? `${rdds.length} RDDs` : last.name === null ? 'an RDD' : formatRddName(last)}`
     return {
@@ -55,7 +60,7 @@ export const sparkDriverSentences: SentencesByFactKind<SparkDriverFact> = {
       line: sparkProgramLineId(action.line),
       says: action.sortPreparation
         ? say`${action.operation}() is a transformation, but it ${starts} to ${action.sortPreparation} the keys. It needs a key range for each partition${reuse}`
-        : say`The action ${action.operation}() ${starts}. ${division}${reuse}`,
+        : say`${action.purpose ? '' : 'The action '}${action.operation}() ${starts}${action.purpose ? ` to ${PURPOSES[action.purpose].goal}` : ''}. ${division}${reuse}`,
     }
   },
   tasksLaunched({ tasks, lineage }) {
@@ -136,7 +141,20 @@ export const sparkDriverSentences: SentencesByFactKind<SparkDriverFact> = {
     explanation`${DRIVER_AS_SENTENCE_SUBJECT} restarts. It can run the program again, but only from the beginning`,
 }
 
+const PURPOSES = {
+  count: { goal: 'count the records first', outcome: 'now knows the number of records in each partition' },
+  range: {
+    goal: 'find the smallest and the largest value',
+    outcome: 'uses the smallest and the largest value to choose its buckets',
+  },
+  checkpoint: {
+    goal: 'save the RDD to reliable storage',
+    outcome: 'has saved the RDD, so later tasks read the checkpoint instead of following the lineage',
+  },
+}
+
 function describeActionResult(action: RddAction, result: SparkRecord): Sentence {
+  if (action.purpose) return [PURPOSES[action.purpose].outcome]
   if (action.sortPreparation === 'count') return ['uses the number of keys to choose the size of its sample']
   if (action.sortPreparation && action.jobs?.length === 0)
     return ['needs no sample of the keys, because its result has only one partition']
@@ -156,6 +174,9 @@ function describeNewRdds(rdds: readonly Rdd[]): string {
   if (rdds.some(({ isCached }) => isCached)) return 'cache() stores nothing until an action computes the RDD'
   if (wide !== undefined) return `${wide.operation}() has a wide dependency, so it will need a shuffle`
   for (const { operation, dependencies, partitioner } of rdds) {
+    if (operation === 'cartesian')
+      return 'Each partition of cartesian() pairs one partition of each input, so it needs no shuffle'
+    if (operation === 'zip') return 'zip() pairs partitions with the same number, so it needs no shuffle'
     if (dependencies.length === 2 && partitioner !== null)
       return `Both inputs of ${operation}() have the same partitioner, so it needs no shuffle`
     if (

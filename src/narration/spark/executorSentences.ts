@@ -40,12 +40,14 @@ export const sparkExecutorSentences: SentencesByFactKind<SparkExecutorFact> = {
   taskStarted({ task, lineage }, self) {
     const { rddOf, nameOf } = lookUpIn(lineage)
     const cached = findCachedInputOfTask(task)
-    const source = task.computes.find((item) => rddOf(item).dependencies.length === 0)
+    const source = task.computes.find((item) => rddOf(item).dependencies.length === 0 && !rddOf(item).isCheckpointed)
+    const checkpointed = task.computes.find((item) => rddOf(item).isCheckpointed)
     const blocks = task.inputs.filter(({ block }) => block !== null)
     const files = new Set(idsOfItems(blocks)).size
     const reads: Sentence[] = []
     if (source !== undefined)
       reads.push([rddOf(source).splits ? 'reads its part of the input file' : 'has its records from the driver'])
+    if (checkpointed !== undefined) reads.push([`reads ${nameOf(checkpointed)} from its checkpoint`])
     if (cached !== undefined)
       reads.push([
         cached.executor === self
@@ -59,7 +61,7 @@ export const sparkExecutorSentences: SentencesByFactKind<SparkExecutorFact> = {
       ])
     return {
       line: sparkProgramLineId(rddOf(task.computes[0] ?? task).line),
-      says: say`${executorAsSentenceSubject(self)} starts ${formatSparkTask(task)}. It ${joinSentences(reads)}`,
+      says: say`${executorAsSentenceSubject(self)} starts ${formatSparkTask(task)}. It ${reads.length > 0 ? joinSentences(reads) : 'has no input'}`,
     }
   },
   blocksServed: ({ reader, block, records }, self) => ({
@@ -77,6 +79,7 @@ export const sparkExecutorSentences: SentencesByFactKind<SparkExecutorFact> = {
     const { computes } = task
     const { lost, uncached } = findRecomputedPartitions(task)
     const cached = computes.findLast(({ isCached }) => isCached)
+    const rddCount = new Set(computes.map(({ rdd }) => rdd)).size
     let work = say`computes ${changedValueInSentence(nameOf(task))}`
     if (lost !== undefined)
       work = say`follows the lineage and ${changedValueInSentence(`recomputes ${nameOf(lost)}`)}, which was lost${lost.isCached ? ', and caches it again' : ''}`
@@ -85,7 +88,9 @@ export const sparkExecutorSentences: SentencesByFactKind<SparkExecutorFact> = {
     else if (cached !== undefined)
       work = say`computes ${changedValueInSentence(nameOf(cached))} and keeps it in its cache`
     else if (computes.length === 0) work = say`computes no partition, because ${nameOf(task)} is cached`
-    else if (computes.length > 1) work = say`${work} in one pass through ${computes.length} RDDs`
+    else if (rddCount > 1) work = say`${work} in one pass through ${rddCount} RDDs`
+    else if (rddOf(task).isCheckpointed)
+      work = say`has read ${changedValueInSentence(nameOf(task))} from its checkpoint`
     const records = formatCount(sumOfField(written, 'count'), 'record')
     const output =
       task.shuffle === null ? 'sends the task’s result to the driver' : `writes ${records} to a shuffle file`

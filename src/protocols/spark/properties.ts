@@ -7,7 +7,7 @@ import {
 import { isEqualData } from '../../engine/checker/storage/plainData.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { cacheByIdentity, getOrCompute } from '../collections.ts'
-import { parentPartitionsOf } from './program/dependencies.ts'
+import { activeDependenciesOf, parentPartitionsOf } from './program/dependencies.ts'
 import { runSparkProgram } from './program/programSandbox.ts'
 import { memoizeSparkComputation } from './program/resultCache.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecord, SparkRecords } from './program/types.ts'
@@ -42,9 +42,9 @@ function evaluateNextAction(program: SparkProgram, { results, cache, shuffleFile
   // that their functions read may have changed.
   const uncached = new Map<string, SparkRecords>()
   function recordsOf(rdd: number, partition: number): SparkRecords {
-    const { isCached, dependencies, unpersistCalls = [] } = paused.rdds[rdd] as Rdd
+    const { isCached, unpersistCalls = [] } = paused.rdds[rdd] as Rdd
     return getOrCompute(isCached ? cache : uncached, `${rddBlockId(rdd, partition)} ${unpersistCalls.length}`, () => {
-      const inputs = dependencies.map((dependency) =>
+      const inputs = activeDependenciesOf(paused.rdds[rdd] as Rdd).map((dependency) =>
         parentPartitionsOf(dependency, partition, paused.rdds).flatMap((source) => {
           if (dependency.kind === 'narrow') return recordsOf(dependency.parent, source)
           const write = () => paused.writeShuffle(dependency.shuffle, recordsOf(dependency.parent, source), source)

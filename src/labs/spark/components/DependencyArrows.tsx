@@ -31,6 +31,7 @@ function chooseLook(
   // When the first job starts, its shuffles explain the stages.
   if (model.driver.jobs.length > 0 && model.partitions.size === 0) return quiet === 'band' ? 'planned' : 'used'
   if (partition === undefined || isReadFromCacheInStep(model, target.rdd, target.partition)) return quiet
+  if (model.driver.rdds[target.rdd]?.isCheckpointed) return quiet
   // A shuffle has many arrows, so they are marked as recomputed only if the partition was lost.
   const isHighlighted = dependency.kind === 'narrow' || partition.recomputed === 'lost'
   if (isPartitionRecomputed(partition) && isHighlighted) return 'recomputed'

@@ -29,9 +29,9 @@ export function LineageTableView({ model }: { model: LineageModel }) {
       <DataTable
         caption="Lineage"
         titles={['RDD', 'Operation', 'Depends on', 'Partitions', 'Stage']}
-        rows={rdds.map(({ id, operation, dependencies, partitions, isCached }) => [
+        rows={rdds.map(({ id, operation, dependencies, partitions, isCached, isCheckpointed }) => [
           nameOf(id),
-          isCached ? `${operation}, cache` : operation,
+          [operation, isCached && 'cache', isCheckpointed && 'checkpoint'].filter(Boolean).join(', '),
           dependencies.map(({ kind, parent }) => `${nameOf(parent)}: ${kind === 'narrow' ? kind : 'wide'}`).join(', '),
           partitions,
           stageOfRdd.get(id)?.id,

@@ -92,7 +92,8 @@ function listSlotDependencies(slots: readonly PositionedRddColumnOrPlaceholder[]
       for (const dependency of child.dependencies) {
         const from = slotOfRdd.get(dependency.parent) as number
         if (slot.isFold && slots[from]?.strip !== slot.strip - 1) continue
-        const key = `${from} ${to} ${dependency.kind === 'narrow' ? dependency.offset : 'shuffle'}`
+        // The cartesian product of an RDD with itself has two different dependencies on the same parent.
+        const key = `${from} ${to} ${dependency.kind === 'narrow' ? JSON.stringify(dependency.groups ?? dependency.offset) : 'shuffle'}`
         if (!found.has(key)) found.set(key, { from, to, child, dependency })
       }
   })

@@ -21,6 +21,7 @@ function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] 
     (model.cacheReads.has(id) || (model.isAboutOneTask && isReadFromCacheInStep(model, rdd, row)))
   )
     return [`read from ${executor}’s cache`, `read on ${executor}`, shortest]
+  if (status === 'computed' && model.driver.rdds[rdd]?.isCheckpointed) return ['saved in a checkpoint', 'checkpoint']
   // It matters that an RDD is not stored if every iteration of a loop needs it.
   const isReused =
     model.driver.rdds.filter(({ dependencies }) => dependencies.some(({ parent }) => parent === rdd)).length > 2
@@ -29,7 +30,7 @@ function listNoteTexts(model: LineageModel, rdd: number, row: number): string[] 
   if (status === 'computed' && recomputed === null && task.shuffle !== null)
     return [`task ${task.partition} ran on ${executor}`, shortest]
   if (status === 'computed' && !wasStored && recomputed === null) {
-    if (model.driver.rdds[rdd]?.operation !== 'textFile')
+    if (model.driver.rdds[rdd]?.splits === undefined)
       return [`passed through ${executor}, not stored`, `computed on ${executor}`, shortest]
     // The header above the column names the latest job, which may not be the job that read the file.
     const job = model.driver.stages[task.stage]?.job

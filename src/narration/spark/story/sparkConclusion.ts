@@ -6,7 +6,7 @@ import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../../../protocols/spark/config.ts'
 import type { SparkFact } from '../../../protocols/spark/facts.ts'
-import { returnsRecords } from '../../../protocols/spark/program/actions.ts'
+import { isInternalAction, returnsRecords } from '../../../protocols/spark/program/actions.ts'
 import type { Rdd } from '../../../protocols/spark/program/types.ts'
 import { formatSparkProgramFailure } from '../../../protocols/spark/programFailure.ts'
 import { isWaitingForExecutors } from '../../../protocols/spark/progress.ts'
@@ -120,7 +120,7 @@ function describeEndOfProgram(run: FinishedSparkRun): Conclusion {
 export function describeSparkResult({ end }: FinishedSparkRun): string {
   const driver = sparkDriverOf(end)
   const [value, action] = [driver.results.at(-1), driver.jobs.at(-1)?.action]
-  if (!action || action.returnsNothing || action.sortPreparation) return 'program finishes'
+  if (!action || action.returnsNothing || isInternalAction(action)) return 'program finishes'
   const isList = Array.isArray(value) && returnsRecords(action)
   const shown = isList ? formatCount(value.length, 'record') : (JSON.stringify(value) ?? '')
   const subject = returnedSparkResults(driver).length === 1 ? `action ${action.operation}()` : 'last action'
@@ -220,7 +220,7 @@ function explainDataFlow(run: FinishedSparkRun): { says: string } & AboutPartiti
       return {
         says: 'Spark computed the input of the sort more than once, because a sort first samples its keys and nothing was cached',
       }
-    const isReadAgain = uncached.some(({ rdd }) => rdds[rdd]?.operation === 'textFile')
+    const isReadAgain = uncached.some(({ rdd }) => rdds[rdd]?.splits !== undefined)
     return {
       partition: repeated,
       says: `Spark ${isReadAgain ? 'read the file again and ' : ''}ran ${formatCount(times, 'task')} that recomputed ${nameOf(repeated)}, because it keeps no RDD in memory without cache()`,

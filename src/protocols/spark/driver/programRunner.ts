@@ -1,7 +1,7 @@
 import { millisecondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { ascendingBy } from '../../../engine/text/collections.ts'
 import type { SparkHandlerContext } from '../messages.ts'
-import { choosePartitionsForNextJob } from '../program/actions.ts'
+import { choosePartitionsForNextJob, isInternalAction } from '../program/actions.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { getLineageAndNextAction, memoizeSparkComputation, memoKeyOfSparkRecords } from '../program/resultCache.ts'
 import type { Rdd, RddAction } from '../program/types.ts'
@@ -141,7 +141,8 @@ function finishAction(state: SparkDriverState, settings: SparkSettings, ctx: Spa
   })
   addSparkWarnings(state, warnings)
   state.results = Object.freeze([...results, ...outputs])
-  if (action.sortPreparation) state.internalResults = Object.freeze([...(state.internalResults ?? []), results.length])
+  if (isInternalAction(action))
+    state.internalResults = Object.freeze([...(state.internalResults ?? []), results.length])
   if (action.outputPath !== undefined) {
     const files = taskResults.map((lines, partition) => ({
       name: `${action.outputPath}/part-${String(partition).padStart(5, '0')}`,

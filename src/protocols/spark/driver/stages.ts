@@ -1,4 +1,5 @@
 import { ascendingBy, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { activeDependenciesOf } from '../program/dependencies.ts'
 import type { Rdd, RddAction, RddDependency } from '../program/types.ts'
 import { rddBlockId, type SparkDriverState, type SparkJob, type SparkStage, shuffleFileId } from '../state.ts'
 
@@ -13,7 +14,7 @@ function getShuffleDependencies(rdds: readonly Rdd[], last: number, stopsAt?: (r
   const visit = (rdd: Rdd): void => {
     if (visited.has(rdd.id) || stopsAt?.(rdd)) return
     visited.add(rdd.id)
-    for (const dependency of rdd.dependencies) {
+    for (const dependency of activeDependenciesOf(rdd)) {
       if (dependency.kind === 'shuffle') shuffles.push(dependency)
       else visit(rdds[dependency.parent] as Rdd)
     }

@@ -1,4 +1,4 @@
-import { parentPartitionsOf } from '../program/dependencies.ts'
+import { activeDependenciesOf, parentPartitionsOf } from '../program/dependencies.ts'
 import type { Rdd } from '../program/types.ts'
 import {
   type ExecutorAsKnownToDriver,
@@ -28,9 +28,9 @@ export function planSparkTask(state: SparkDriverState, stage: SparkStage, taskPa
     visited.add(id)
     const cacheLocation = state.cacheLocations[id]
     if (cacheLocation !== undefined) return read(cacheLocation, { id, rdd, partition, block: null })
-    const { dependencies, isCached } = state.rdds[rdd] as Rdd
+    const { isCheckpointed, isCached } = state.rdds[rdd] as Rdd
     const isLost = isForLostData || state.blockHistory[id] === 'lost'
-    for (const dependency of dependencies) {
+    for (const dependency of activeDependenciesOf(state.rdds[rdd] as Rdd)) {
       for (const source of parentPartitionsOf(dependency, partition, state.rdds)) {
         if (dependency.kind === 'narrow') visit(dependency.parent, source, isLost)
         else {
@@ -45,7 +45,7 @@ export function planSparkTask(state: SparkDriverState, stage: SparkStage, taskPa
       }
     }
     const reason = isLost ? 'lost' : 'notCached'
-    computes.push({ rdd, partition, isCached, recomputed: id in state.blockHistory ? reason : null })
+    computes.push({ rdd, partition, isCached, recomputed: id in state.blockHistory && !isCheckpointed ? reason : null })
   }
 
   const isOutputLost =

@@ -7,7 +7,7 @@ import {
   hadoopLengthPrefixBytes,
   PARTITION_FILE_OVERHEAD_BYTES,
 } from '../../hadoopSizes.ts'
-import { parentPartitionsOf } from '../program/dependencies.ts'
+import { activeDependenciesOf, parentPartitionsOf } from '../program/dependencies.ts'
 import { runSparkProgram } from '../program/programSandbox.ts'
 import { memoizeSparkComputation, memoKeyOfSparkRecords } from '../program/resultCache.ts'
 import type { Rdd, SparkProgram, SparkRecord, SparkRecords } from '../program/types.ts'
@@ -106,9 +106,9 @@ function computeOutputs(
   })
 
   const computed = task.computes.map(({ rdd, partition, isCached }) => {
-    const { dependencies, splits, line } = paused.rdds[rdd] as Rdd
+    const { splits, line, isCheckpointed } = paused.rdds[rdd] as Rdd
     // Shuffle blocks are in map task order, not in arrival order, so a floating-point sum does not depend on timing.
-    const blocks = dependencies.map((dependency) =>
+    const blocks = activeDependenciesOf(paused.rdds[rdd] as Rdd).map((dependency) =>
       parentPartitionsOf(dependency, partition, paused.rdds).map(
         (source) =>
           (dependency.kind === 'narrow'
@@ -122,7 +122,7 @@ function computeOutputs(
     const records = Object.freeze(paused.computePartition(rdd, partition, inputs))
     partitions.set(rddBlockId(rdd, partition), records)
     if (isCached) cached.push(records)
-    bytesRead += splits?.[partition]?.length ?? 0
+    if (!isCheckpointed) bytesRead += splits?.[partition]?.length ?? 0
     return sampleOf(records)
   })
 

@@ -35,9 +35,13 @@ export function choosePartitionsForNextJob(
   return next(Math.min(estimate, scanned * TAKE_SCALE_UP_FACTOR))
 }
 
+/** Whether the action is a step that Spark needs for an operation, so that the program never sees its result. */
+export const isInternalAction = ({ sortPreparation, purpose }: Pick<RddAction, 'sortPreparation' | 'purpose'>) =>
+  sortPreparation !== undefined || purpose !== undefined
+
 /** Whether the result of an action is a list of records. Any other result is one value, even if it is an array. */
 export const returnsRecords = ({ operation, count }: RddAction): boolean =>
-  operation === 'collect' || (count !== undefined && operation !== 'first')
+  operation === 'collect' || operation === 'toLocalIterator' || (count !== undefined && operation !== 'first')
 
 const toText = (record: SparkRecord): string => (typeof record === 'string' ? record : JSON.stringify(record))
 

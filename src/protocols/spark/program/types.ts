@@ -47,7 +47,7 @@ export interface SparkWarning {
 export type RddDependency =
   /**
    * Partition `p` needs partition `p - offset` of the parent, if that exists. Only `union` has an offset above 0. With
-   * `groups`, as in `coalesce`, it needs the partitions in `groups[p]` instead.
+   * `groups`, as in `coalesce` and `cartesian`, it needs the partitions in `groups[p]` instead.
    */
   | {
       readonly kind: 'narrow'
@@ -81,9 +81,11 @@ export interface Rdd {
   readonly dependencies: readonly RddDependency[]
   /** Whether the program has called `cache()` on the RDD so far, and no `unpersist()` since. */
   readonly isCached: boolean
+  /** Set once a job has saved the RDD to reliable storage. Tasks then read it there, and not from its dependencies. */
+  readonly isCheckpointed?: boolean
   /** The calls of `unpersist()` so far. `rddCount` is the number of RDDs that the program had created before the call. */
   readonly unpersistCalls?: readonly { readonly line: number; readonly rddCount: number }[]
-  /** Only for `textFile`: the bytes of the input that each partition reads. */
+  /** Only for an RDD that reads files: the bytes of the input that each partition reads. */
   readonly splits?: readonly { readonly file: number; readonly offset: number; readonly length: number }[]
 }
 
@@ -100,6 +102,11 @@ export interface RddAction {
    * program does not see the result.
    */
   readonly sortPreparation?: 'count' | 'sample'
+  /**
+   * Set if the program does not see the result, because the job only counts the records or finds the range of their
+   * values for `operation`, or saves a checkpoint.
+   */
+  readonly purpose?: 'count' | 'range' | 'checkpoint'
   /** The number of key ranges that a sort asks for. */
   readonly sortPartitions?: number
   /** Set for an action such as `foreach`. Its result is null. */

@@ -32,7 +32,7 @@ const list = <Item extends v.GenericSchema>(item: Item, max: number) => limitedL
 const amount = integerSchema(0, Number.MAX_SAFE_INTEGER)
 const partition = integerSchema(0, limits.partitions - 1)
 const line = integerSchema(1, SPARK_PROGRAM_LIMITS.sourceCharacters)
-const operation = v.pipe(v.string(), v.regex(/^[a-z]{1,30}$/i))
+const operation = v.pipe(v.string(), v.regex(/^[a-z]{1,40}$/i))
 const record = v.custom<SparkRecord>((value) => value !== undefined && isRecord(value, limits.depth))
 const records = v.array(record)
 
@@ -52,7 +52,7 @@ const rdd = v.strictObject({
   line,
   column: amount,
   iteration: amount,
-  partitions: integerSchema(1, limits.partitions),
+  partitions: integerSchema(0, limits.partitions),
   partitioner: v.nullable(v.picklist(['hash', 'range', 'custom'])),
   dependencies: list(dependency, limits.partitions),
   isInternal: v.exactOptional(v.boolean()),
@@ -69,6 +69,7 @@ const action = v.strictObject({
   jobs: list(v.pipe(list(partition, limits.partitions), v.nonEmpty()), limits.partitions),
   count: v.exactOptional(amount),
   sortPreparation: v.exactOptional(v.picklist(['count', 'sample'])),
+  purpose: v.exactOptional(v.picklist(['count', 'range', 'checkpoint'])),
   returnsNothing: v.exactOptional(v.boolean()),
   outputPath: v.exactOptional(textSchema(SPARK_PROGRAM_LIMITS.pathCharacters)),
   /** The text that the program printed since the start of the previous action. */
@@ -118,8 +119,8 @@ function isConsistent({ rdds, shuffles, actions }: RecordedPysparkRun): boolean 
   const shuffleIds = new Set<number>()
   const areRddsValid = rdds.every(({ dependencies, partitions }, id) =>
     dependencies.every((dependency) => {
-      const parentPartitions = dependency.parent < id ? (rdds[dependency.parent]?.partitions ?? 0) : 0
-      if (parentPartitions === 0) return false
+      if (dependency.parent >= id) return false
+      const parentPartitions = rdds[dependency.parent]?.partitions ?? 0
       if (dependency.kind === 'narrow') return (dependency.groups ?? []).flat().every((i) => i < parentPartitions)
       const isNew = shuffleIds.size < shuffleIds.add(dependency.shuffle).size
       return isNew && (shuffles[dependency.shuffle] ?? []).every(({ length }) => length === partitions)

@@ -1,16 +1,24 @@
 import { isEqualData } from '../../../engine/checker/storage/plainData.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { choosePartitionsForNextJob } from '../program/actions.ts'
-import { parentPartitionsOf } from '../program/dependencies.ts'
+import { activeDependenciesOf, parentPartitionsOf } from '../program/dependencies.ts'
 import type { Rdd, RddAction, SparkProgramState, SparkRecords } from '../program/types.ts'
 import { type RecordedPysparkRun, recordedRunOf } from './recording.ts'
 import type { PysparkRecording } from './recordingField.ts'
 
 function lineageAt({ rdds, actions, cachedLast }: RecordedPysparkRun, finishedActions: number): Rdd[] {
   const { rddCount = rdds.length, cached = cachedLast } = actions[finishedActions] ?? {}
+  const checkpoints = actions.slice(0, finishedActions).filter(({ purpose }) => purpose === 'checkpoint')
   return rdds.slice(0, rddCount).map(({ unpersistCalls = [], ...rdd }, id) => {
     const calls = unpersistCalls.filter((call) => call.actionCount <= finishedActions && call.rddCount <= rddCount)
-    return { ...rdd, id, isCached: cached.includes(id), ...(calls.length > 0 && { unpersistCalls: calls }) }
+    const isCheckpointed = checkpoints.some((action) => action.rdd === id)
+    return {
+      ...rdd,
+      id,
+      isCached: cached.includes(id),
+      ...(isCheckpointed && { isCheckpointed }),
+      ...(calls.length > 0 && { unpersistCalls: calls }),
+    }
   })
 }
 
@@ -47,7 +55,7 @@ export function replayPysparkProgram(recording: PysparkRecording, results: Spark
     warnings: run.warnings,
     resultCharacters: 0,
     computePartition(rdd, partition, inputs) {
-      const recordedInputs = (rdds[rdd] as Rdd).dependencies.map((dependency) =>
+      const recordedInputs = activeDependenciesOf(rdds[rdd] as Rdd).map((dependency) =>
         parentPartitionsOf(dependency, partition, rdds).flatMap((index) =>
           dependency.kind === 'narrow'
             ? recordsOf(dependency.parent, index)

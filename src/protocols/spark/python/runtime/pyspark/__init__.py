@@ -2,15 +2,24 @@
 
 import sys
 
-from . import conf, shared_variables
-from .conf import SparkConf, StorageLevel
+from . import shared_variables
+from .conf import SparkConf
 from .context import SparkContext
 from .rdd import RDD
 from .shared_variables import Accumulator, AccumulatorParam, Broadcast
+from .storagelevel import StorageLevel
+from .whole_files import SparkFiles
 
 # Programs also import these classes from the modules in which PySpark defines them.
-sys.modules.update(
-    {'pyspark.storagelevel': conf, 'pyspark.accumulators': shared_variables, 'pyspark.broadcast': shared_variables}
-)
+sys.modules.update({'pyspark.accumulators': shared_variables, 'pyspark.broadcast': shared_variables})
 
-__all__ = ['RDD', 'Accumulator', 'AccumulatorParam', 'Broadcast', 'SparkConf', 'SparkContext', 'StorageLevel']
+__all__ = [
+    'RDD',
+    'Accumulator',
+    'AccumulatorParam',
+    'Broadcast',
+    'SparkConf',
+    'SparkContext',
+    'SparkFiles',
+    'StorageLevel',
+]

@@ -6,6 +6,7 @@ import collections
 import functools
 import heapq
 import itertools
+import math
 import operator
 from typing import Any, Callable, Iterable, Iterator
 
@@ -21,6 +22,10 @@ TAKE_OVERESTIMATE = 1.5
 
 def count_records(records: Iterator[Any]) -> list[int]:
     return [sum(1 for _ in records)]
+
+
+def reduce_partition(f: Function, records: Iterator[Any]) -> list[Any]:
+    return [functools.reduce(f, records, first) for first in itertools.islice(records, 1)]
 
 
 def count_occurrences(records: Iterator[Any]) -> list[tuple[Any, int]]:
@@ -58,6 +63,7 @@ class Actions:
         results = run_job(plan or self._plan(), in_task, partitions or range(self.getNumPartitions()))
         value = merge(list(itertools.chain(*results)))
         recorder.end_action(value, operation=operation, rdd=self._id, **details)
+        self._write_checkpoints()
         return value
 
     def collect(self) -> list[Any]:
@@ -66,38 +72,24 @@ class Actions:
     def collectAsMap(self) -> dict[Any, Any]:
         return self._act('collectAsMap', list, dict, self._fixed_plan())
 
+    def toLocalIterator(self, prefetchPartitions: bool = False) -> Iterator[Any]:
+        plan = self._fixed_plan()
+        jobs = (self._act('toLocalIterator', list, list, plan, [index]) for index in range(self.getNumPartitions()))
+        return (record for records in jobs for record in records)
+
     def count(self) -> int:
         return self._act('count', count_records, sum)
 
     def sum(self) -> Any:
         return self._act('sum', lambda records: [sum(records)], lambda sums: functools.reduce(operator.add, sums, 0))
 
-    def mean(self) -> float:
-        # The running mean gives the same rounding errors as PySpark.
-        def in_task(records: Iterator[Any]) -> list[tuple[int, float]]:
-            count, mean = 0, 0.0
-            for count, value in enumerate(records, 1):
-                mean += (value - mean) / count
-            return [(count, mean)] if count else []
-
-        def merge_two(left: tuple[int, float], right: tuple[int, float]) -> tuple[int, float]:
-            (few, minor), (many, major) = sorted([left, right])
-            total = few + many
-            is_lopsided = 10 * few < many
-            return total, major + (minor - major) * few / total if is_lopsided else (major * many + minor * few) / total
-
-        return self._act('mean', in_task, lambda means: functools.reduce(merge_two, means)[1] if means else 0.0)
-
     def _reduce(self, operation: str, f: Function) -> Any:
-        def in_task(records: Iterator[Any]) -> list[Any]:
-            return [functools.reduce(f, records, first) for first in itertools.islice(records, 1)]
-
         def merge(values: list[Any]) -> Any:
             if not values:
                 raise ValueError(f'{operation} needs at least one record, but the RDD is empty.')
             return functools.reduce(f, values)
 
-        return self._act(operation, in_task, merge)
+        return self._act(operation, lambda records: reduce_partition(f, records), merge)
 
     def reduce(self, f: Function) -> Any:
         return self._reduce('reduce', f)
@@ -120,6 +112,31 @@ class Actions:
 
     def aggregate(self, zeroValue: Any, seqOp: Function, combOp: Function) -> Any:
         return self._aggregate('aggregate', zeroValue, seqOp, combOp)
+
+    def _reduce_in_tree(self, operation: str, in_task: Function, merge: Function, depth: int) -> Any:
+        """Each level of the tree is a shuffle that merges partial results, so that the driver gets only a few."""
+        if depth < 1:
+            raise ValueError(f'{operation} needs a depth of at least 1, not {depth}.')
+        level = self._pipe('mapPartitions', lambda _, records: in_task(records), isInternal=True)
+        width = self.getNumPartitions()
+        fan_in = max(2, math.ceil(width ** (1 / depth)))
+        while width > fan_in + width / fan_in:
+            width /= fan_in
+            level = level._merge_level(operation, int(width), merge)
+        return level._reduce(operation, merge)
+
+    def _merge_level(self, operation: str, count: int, merge: Function) -> Any:
+        divide = lambda index, values: [list(values) if target == index % count else [] for target in range(count)]
+        return self._shuffle(operation, count, divide, lambda values: reduce_partition(merge, values), isInternal=True)
+
+    def treeReduce(self, f: Function, depth: int = 2) -> Any:
+        return self._reduce_in_tree('treeReduce', lambda records: reduce_partition(f, records), f, depth)
+
+    def treeAggregate(self, zeroValue: Any, seqOp: Function, combOp: Function, depth: int = 2) -> Any:
+        if self.getNumPartitions() == 0:
+            return zeroValue
+        in_task = lambda records: [functools.reduce(seqOp, records, zeroValue)]
+        return self._reduce_in_tree('treeAggregate', in_task, combOp, depth)
 
     def countByValue(self) -> dict[Any, int]:
         return self._act('countByValue', count_occurrences, add_occurrences)
@@ -157,6 +174,7 @@ class Actions:
             scanned = end
         value = finish(found[:num])
         recorder.end_action(value, operation=operation, rdd=self._id, **details)
+        self._write_checkpoints()
         return value
 
     def take(self, num: int) -> list[Any]:
@@ -202,3 +220,4 @@ class Actions:
         write_parts(folder, run_job(self._plan(), to_lines, range(self.getNumPartitions())))
         details = {'returnsNothing': True, 'outputPath': folder.rstrip('/')}
         application.recorder.end_action(None, operation='saveAsTextFile', rdd=self._id, **details)
+        self._write_checkpoints()

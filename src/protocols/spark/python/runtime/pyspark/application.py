@@ -19,6 +19,8 @@ class Application:
         self.context: Any = None
         self.task: Any = None
         self.shuffle_count = 0
+        self.added_files: dict[str, str] = {}
+        self.system_properties: dict[str, str] = {}
 
     @classmethod
     def start(cls, recorder: Recorder, parallelism: int, scenario_files: list[str] | None) -> Application:

@@ -1,12 +1,8 @@
 from __future__ import annotations
 
-from enum import Enum
 from typing import Iterable
 
 from .refusals import DriverObject
-
-# The lab keeps every persisted partition on its executor, whatever the level.
-StorageLevel = Enum('StorageLevel', 'MEMORY_ONLY MEMORY_AND_DISK MEMORY_AND_DISK_DESER DISK_ONLY OFF_HEAP')
 
 
 class SparkConf(DriverObject):
@@ -18,6 +14,12 @@ class SparkConf(DriverObject):
     def set(self, key: str, value: object) -> SparkConf:
         self._settings[key] = str(value)
         return self
+
+    def setIfMissing(self, key: str, value: object) -> SparkConf:
+        return self if self.contains(key) else self.set(key, value)
+
+    def contains(self, key: str) -> bool:
+        return key in self._settings
 
     def setAll(self, pairs: Iterable[tuple[str, object]]) -> SparkConf:
         for key, value in pairs:

@@ -3,6 +3,8 @@ from __future__ import annotations
 import itertools
 import os
 import re
+import sys
+import time
 from typing import Any, Callable, Iterable
 
 from .application import Application
@@ -13,6 +15,7 @@ from .pairs import Partitioner
 from .rdd import RDD
 from .refusals import DriverObject, LabError
 from .shared_variables import Accumulator, AccumulatorParam, Broadcast
+from .whole_files import find_whole_files, pack_files, read_whole_file
 
 MAX_BATCH_SIZE = 1024
 DEFAULT_FILE_PARTITIONS = 2
@@ -20,13 +23,21 @@ DEFAULT_FILE_PARTITIONS = 2
 
 class SparkContext(DriverObject):
     version = '4.1.2'
+    pythonVer = '{}.{}'.format(*sys.version_info)
+    # PySpark gives the same value if its web interface is turned off.
+    uiWebUrl = None
 
     def __init__(self, master: str | None = None, appName: str | None = None, *, conf: SparkConf | None = None) -> None:
         if Application.current.context:
             raise LabError('The program already has a Spark context. Use that one, or SparkContext.getOrCreate().')
-        self._conf = SparkConf().setAll(conf.getAll() if conf else [])
+        self._conf = SparkConf().setAll(Application.current.system_properties.items())
+        self._conf.setAll(conf.getAll() if conf else [])
         self.master = master or self._conf.get('spark.master', 'local[*]')
         self.appName = appName or self._conf.get('spark.app.name', 'pyspark-shell')
+        self._conf.setMaster(self.master).setAppName(self.appName)
+        self.startTime = int(time.time() * 1000)
+        self.applicationId = f'local-{self.startTime}'
+        self._checkpoint_folder: str | None = None
         self._configured_parallelism = int(self._conf.get('spark.default.parallelism', '0'))
         threads = re.match(r'local(?:$|\[(\d+))', self.master)
         cores = int(threads[1] or 1) if threads else Application.current.parallelism
@@ -46,11 +57,38 @@ class SparkContext(DriverObject):
     def getOrCreate(cls, conf: SparkConf | None = None) -> SparkContext:
         return Application.current.context or cls(conf=conf)
 
+    @classmethod
+    def setSystemProperty(cls, key: str, value: str) -> None:
+        Application.current.system_properties[key] = value
+
+    @classmethod
+    def getSystemProperty(cls, key: str) -> str | None:
+        return Application.current.system_properties.get(key)
+
     def getConf(self) -> SparkConf:
         return self._conf
 
     def setLogLevel(self, logLevel: str) -> None:
         pass
+
+    def setJobDescription(self, value: str) -> None:
+        """Only Spark's web interface shows the description and the group of a job."""
+
+    def setJobGroup(self, groupId: str, description: str, interruptOnCancel: bool = False) -> None:
+        pass
+
+    def setCheckpointDir(self, dirName: str) -> None:
+        self._checkpoint_folder = dirName
+
+    def addFile(self, path: str, recursive: bool = False) -> None:
+        if os.path.isdir(path):
+            raise LabError(f'The lab cannot add the folder "{path}". Call addFile for each of its files.')
+        Application.current.added_files[os.path.basename(path)] = find_whole_files(path)[0]
+
+    def addPyFile(self, path: str) -> None:
+        self.addFile(path)
+        found = Application.current.added_files[os.path.basename(path)]
+        sys.path.insert(1, os.path.dirname(found) if found.endswith('.py') else found)
 
     def stop(self) -> None:
         self._is_stopped = True
@@ -73,11 +111,20 @@ class SparkContext(DriverObject):
             raise LabError(f'The number of partitions must be a positive integer, not {count!r}.')
         return count
 
+    def _check_rdds(self, rdds: list[RDD]) -> None:
+        if not rdds or not all(isinstance(rdd, RDD) for rdd in rdds):
+            raise LabError('This operation combines RDDs. Use sc.parallelize to turn a list into an RDD.')
+
     def _create_rdd(self, *arguments: Any, **details: Any) -> RDD:
         return RDD(self, *arguments, **details)
 
     def _create_source(self, operation: str, count: int, read: Callable[[int], Iterable[Any]], **details: Any) -> RDD:
-        return RDD(self, operation, count, lambda _, records: records, [Source(read)], **details)
+        rdd = RDD(self, operation, count, lambda _, records: records, [Source(read)], **details)
+        rdd._batch_size = 1
+        return rdd
+
+    def emptyRDD(self) -> RDD:
+        return self._create_source('emptyRDD', 0, lambda _: [])
 
     def parallelize(self, c: Iterable[Any], numSlices: int | None = None) -> RDD:
         count = self._check_partitions(self.defaultParallelism if numSlices is None else int(numSlices))
@@ -87,7 +134,9 @@ class SparkContext(DriverObject):
         batches = -(-len(records) // batch)
         starts = [index * batches // count * batch for index in range(count + 1)]
         copy = iter if isinstance(c, range) else copy_records
-        return self._create_source('parallelize', count, lambda index: copy(records[starts[index] : starts[index + 1]]))
+        rdd = self._create_source('parallelize', count, lambda index: copy(records[starts[index] : starts[index + 1]]))
+        rdd._batch_size = None if isinstance(c, range) else batch
+        return rdd
 
     def range(self, start: int, end: int | None = None, step: int = 1, numSlices: int | None = None) -> RDD:
         return self.parallelize(range(0, start, step) if end is None else range(start, end, step), numSlices)
@@ -98,14 +147,23 @@ class SparkContext(DriverObject):
         files = Application.current.files
         splits = files.split(name, self._check_partitions(minPartitions or self.defaultMinPartitions))
         described = [split._asdict() for split in splits]
-        return self._create_source('textFile', len(splits), lambda index: files.read(splits[index]), splits=described)
+        rdd = self._create_source('textFile', len(splits), lambda index: files.read(splits[index]), splits=described)
+        return rdd.setName(os.fspath(name))
+
+    def wholeTextFiles(self, path: str, minPartitions: int | None = None, use_unicode: bool = True) -> RDD:
+        if not use_unicode:
+            raise LabError('The lab reads files only as text. Remove use_unicode=False.')
+        groups = pack_files(find_whole_files(path), self._check_partitions(minPartitions or self.defaultMinPartitions))
+        number_of = Application.current.files.paths_read.index
+        splits = [{'file': number_of(group[0]), 'offset': 0, 'length': sum(map(os.path.getsize, group))} for group in groups]
+        read = lambda index: map(read_whole_file, groups[index])
+        return self._create_source('wholeTextFiles', len(groups), read, splits=splits).setName(os.fspath(path))
 
     def _union_inputs(
         self, rdds: list[RDD], keeps_keys: bool, plan_of: Callable[[RDD], Plan]
     ) -> tuple[list[Narrow], int, Partitioner | None]:
         """Returns the inputs, the number of partitions and the partitioner of a union."""
-        if not rdds or not all(isinstance(rdd, RDD) for rdd in rdds):
-            raise LabError('This operation combines RDDs. Use sc.parallelize to turn a list into an RDD.')
+        self._check_rdds(rdds)
         shared = rdds[0].partitioner
         if keeps_keys and shared and all(rdd.partitioner == shared for rdd in rdds):
             groups = [[index] for index in range(shared.partitions)]
@@ -119,7 +177,10 @@ class SparkContext(DriverObject):
 
     def union(self, rdds: list[RDD]) -> RDD:
         inputs, partitions, partitioner = self._union_inputs(rdds, True, RDD._fixed_plan)
-        return RDD(self, 'union', partitions, lambda _, *sides: itertools.chain(*sides), inputs, partitioner)
+        union = RDD(self, 'union', partitions, lambda _, *sides: itertools.chain(*sides), inputs, partitioner)
+        if all(rdd._batch_size == rdds[0]._batch_size for rdd in rdds):
+            union._batch_size = rdds[0]._batch_size
+        return union
 
     def broadcast(self, value: Any) -> Broadcast:
         return Broadcast(value)

@@ -24,6 +24,7 @@ class Dataset(Protocol):
     _operation: str
     _line: int
     _cache: dict[int, list[Any]]
+    _checkpoint: list[list[Any]] | None
 
     def getNumPartitions(self) -> int: ...
 
@@ -63,7 +64,8 @@ Input = Union[Source, Narrow, Shuffle]
 class Task:
     """Pulls records through a chain of iterators, so that `take` computes no more records than it needs."""
 
-    def __init__(self) -> None:
+    def __init__(self, partition: int) -> None:
+        self.partition = partition
         self.copier = ClosureCopier()
         self.has_ended = False
         self._recorder = Application.current.recorder
@@ -72,8 +74,10 @@ class Task:
     def open(self, plan: Plan, partition: int) -> Iterator[Any]:
         rdd = plan.rdd
         if partition not in rdd._cache:
-            inputs = [self._read(source, partition) for source in plan.inputs]
-            records = self._compute(plan, partition, inputs)
+            if rdd._checkpoint is None:
+                records = self._compute(plan, partition, [self._read(source, partition) for source in plan.inputs])
+            else:
+                records = iter(copy_records(rdd._checkpoint[partition]))
             stream = self._recorder.observe_partition(rdd._id, partition, records)
             self._streams.append(stream)
             if not rdd.is_cached:
@@ -121,7 +125,7 @@ class Task:
 
 def run_task(plan: Plan, partition: int, function: PartitionFunction, owner: Dataset | None = None) -> list[Any]:
     application = Application.current
-    task = application.task = Task()
+    task = application.task = Task(partition)
     try:
         records = task.open(plan, partition)
         with task.blame(owner) if owner else contextlib.nullcontext():
@@ -133,8 +137,8 @@ def run_task(plan: Plan, partition: int, function: PartitionFunction, owner: Dat
 
 
 def write_missing_shuffles(plan: Plan, visited: set[Plan]) -> None:
-    """Runs the stages before a plan's own stage, unless their output or a cached RDD already exists."""
-    if plan in visited or len(plan.rdd._cache) == plan.rdd.getNumPartitions():
+    """Runs the stages before a plan's own stage, unless their output, a checkpoint or a cached RDD already exists."""
+    if plan in visited or plan.rdd._checkpoint is not None or len(plan.rdd._cache) == plan.rdd.getNumPartitions():
         return
     visited.add(plan)
     for source in plan.inputs:
@@ -153,5 +157,6 @@ def run_job(
     """Returns the result of each task."""
     write_missing_shuffles(plan, set())
     results = {index: run_task(plan, index, lambda _, records: function(records)) for index in partitions}
-    Application.current.recorder.add_job(results)
+    if results:
+        Application.current.recorder.add_job(results)
     return list(results.values())

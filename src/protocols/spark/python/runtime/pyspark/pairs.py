@@ -5,13 +5,14 @@ from __future__ import annotations
 import bisect
 import copy
 import itertools
-import random
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NamedTuple
 
 from .actions import Function, count_records
+from .application import Application
 from .hashing import portable_hash
 from .refusals import LabError
 from .resultiterable import ResultIterable
+from .sampling import draw_copies, sample_partition
 
 if TYPE_CHECKING:
     # Python 3.10 does not have this type.
@@ -20,6 +21,7 @@ if TYPE_CHECKING:
 Pairs = Iterable[Any]
 
 SAMPLES_PER_PARTITION = 20
+SORT_SAMPLE_SEED = 1
 
 
 class Partitioner(NamedTuple):
@@ -100,12 +102,23 @@ class PairTransformations:
 
     def _partitioner(self, count: int | None, function: Function = portable_hash) -> Partitioner:
         if count is None:
-            count = self.context._configured_parallelism or self.getNumPartitions()
+            count = self.context._configured_parallelism or self.getNumPartitions() or 1
         return Partitioner(self.context._check_partitions(count), function)
 
     def partitionBy(self, numPartitions: int | None, partitionFunc: Function = portable_hash) -> Self:
         partitioner = self._partitioner(numPartitions, partitionFunc)
         return self if self.partitioner == partitioner else self._by_key('partitionBy', partitioner, iter, iter)
+
+    def repartitionAndSortWithinPartitions(
+        self,
+        numPartitions: int | None = None,
+        partitionFunc: Function = portable_hash,
+        ascending: bool = True,
+        keyfunc: Function = identity,
+    ) -> Self:
+        sort = lambda pairs: sorted(pairs, key=lambda pair: keyfunc(pair[0]), reverse=not ascending)
+        partitioner = self._partitioner(numPartitions, partitionFunc)
+        return self._by_key('repartitionAndSortWithinPartitions', partitioner, iter, sort)
 
     def _combine(
         self, operation: str, partitioner: Partitioner, create: Function, add: Function, merge: Function
@@ -132,6 +145,10 @@ class PairTransformations:
         self, func: Function, numPartitions: int | None = None, partitionFunc: Function = portable_hash
     ) -> Self:
         return self._combine('reduceByKey', self._partitioner(numPartitions, partitionFunc), identity, func, func)
+
+    def reduceByKeyLocally(self, func: Function) -> dict[Any, Any]:
+        reduce_values = lambda pairs: combine(pairs, identity, func)
+        return self._act('reduceByKeyLocally', reduce_values, lambda pairs: dict(reduce_values(pairs)))
 
     def aggregateByKey(
         self,
@@ -168,8 +185,11 @@ class PairTransformations:
             keeps_keys=False,
         )
 
-    def _cogroup(self, operation: str, other: Self, count: int | None, emit: Function, is_keyed: bool = True) -> Self:
-        """PySpark marks each value with its side, 1 or 2, and groups the union. So one stage reads both inputs."""
+    def _cogroup(
+        self, operation: str, others: list[Self], count: int | None, emit: Function, is_keyed: bool = True
+    ) -> Self:
+        """PySpark marks each value with its side, from 1, and groups the union. So one stage reads all inputs."""
+        side_numbers = range(1, len(others) + 2)
 
         def mark(_index: int, *sides: Iterator[Any]) -> Pairs:
             for side, records in enumerate(sides, 1):
@@ -180,12 +200,12 @@ class PairTransformations:
         def after(groups: Pairs) -> Iterator[Any]:
             for key, marked in merge_groups(groups):
                 yield from emit(
-                    key, *(ResultIterable(value for side, value in marked if side == own) for own in (1, 2))
+                    key, *(ResultIterable(value for side, value in marked if side == own) for own in side_numbers)
                 )
 
-        inputs, partitions, shared = self.context._union_inputs([self, other], is_keyed, lambda rdd: rdd._plan())
+        inputs, partitions, shared = self.context._union_inputs([self, *others], is_keyed, lambda rdd: rdd._plan())
         partitioner = self._partitioner(
-            count if count is not None else self.context._configured_parallelism or partitions
+            count if count is not None else self.context._configured_parallelism or partitions or 1
         )
         create = self.context._create_rdd
         if shared == partitioner:
@@ -194,31 +214,34 @@ class PairTransformations:
         return union._by_key(operation, partitioner, group, after, is_keyed)
 
     def cogroup(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('cogroup', other, numPartitions, lambda key, left, right: [(key, (left, right))])
+        return self._cogroup('cogroup', [other], numPartitions, lambda key, left, right: [(key, (left, right))])
+
+    def groupWith(self, other: Self, *others: Self) -> Self:
+        return self._cogroup('groupWith', [other, *others], None, lambda key, *sides: [(key, sides)])
 
     def join(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('join', other, numPartitions, join_values(False, False))
+        return self._cogroup('join', [other], numPartitions, join_values(False, False))
 
     def leftOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('leftOuterJoin', other, numPartitions, join_values(True, False))
+        return self._cogroup('leftOuterJoin', [other], numPartitions, join_values(True, False))
 
     def rightOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('rightOuterJoin', other, numPartitions, join_values(False, True))
+        return self._cogroup('rightOuterJoin', [other], numPartitions, join_values(False, True))
 
     def fullOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('fullOuterJoin', other, numPartitions, join_values(True, True))
+        return self._cogroup('fullOuterJoin', [other], numPartitions, join_values(True, True))
 
     def subtractByKey(self, other: Self, numPartitions: int | None = None) -> Self:
         unmatched = lambda key, left, right: [(key, value) for value in left if not right]
-        return self._cogroup('subtractByKey', other, numPartitions, unmatched)
+        return self._cogroup('subtractByKey', [other], numPartitions, unmatched)
 
     def subtract(self, other: Self, numPartitions: int | None = None) -> Self:
         unmatched = lambda record, left, right: [record for _ in left if not right]
-        return self._cogroup('subtract', other, numPartitions, unmatched, is_keyed=False)
+        return self._cogroup('subtract', [other], numPartitions, unmatched, is_keyed=False)
 
     def intersection(self, other: Self) -> Self:
         matched = lambda record, left, right: [record] if left and right else []
-        return self._cogroup('intersection', other, None, matched, is_keyed=False)
+        return self._cogroup('intersection', [other], None, matched, is_keyed=False)
 
     def sortByKey(self, ascending: bool = True, numPartitions: int | None = None, keyfunc: Function = identity) -> Self:
         return self._sort('sortByKey', ascending, numPartitions, keyfunc)
@@ -247,8 +270,9 @@ class PairTransformations:
         fraction = SAMPLES_PER_PARTITION * count / size
 
         def sample(pairs: Pairs) -> list[Any]:
-            generator = random.Random(0)
-            return [pair[0] for i, pair in enumerate(pairs) if i == 0 or generator.random() < fraction]
+            count_copies = lambda generator, _: draw_copies(generator, False, fraction)
+            index = Application.current.task.partition
+            return [pair[0] for pair in sample_partition(SORT_SAMPLE_SEED, index, pairs, count_copies)]
 
         keys = sorted(map(order_of, self._act(operation, sample, list, sortPreparation='sample')))
         bounds = [keys[len(keys) * i // count] for i in range(1, count)]

@@ -2,17 +2,20 @@
 
 from __future__ import annotations
 
-import itertools
 from typing import Any, Callable, Iterable, Iterator
 
-from .actions import Actions, Function, count_records
+from .actions import Actions, Function
 from .application import Application
 from .closures import ClosureCopier
-from .conf import StorageLevel
 from .execution import Input, Narrow, PartitionFunction, Plan, Shuffle
 from .hashing import portable_hash
+from .lineage import Lineage
+from .numeric_actions import NumericActions
 from .pairs import PairTransformations, Partitioner
+from .positional import PositionalTransformations
 from .refusals import DriverObject, LabError
+from .sampling import Sampling
+from .storagelevel import StorageLevel
 
 __all__ = ['RDD', 'portable_hash']
 
@@ -24,12 +27,15 @@ def describe_dependency(source: Narrow | Shuffle) -> dict[str, Any]:
     if isinstance(source, Shuffle):
         return {'kind': 'shuffle', 'parent': source.parent.rdd._id, 'shuffle': source.id}
     dependency = {'kind': 'narrow', 'parent': source.parent.rdd._id}
-    offset = next(index for index, group in enumerate(source.groups) if group)
-    is_merged = any(len(group) > 1 for group in source.groups)
-    return {**dependency, 'offset': offset, **({'groups': source.groups} if is_merged else {})}
+    offset = next((index for index, group in enumerate(source.groups) if group), 0)
+    parents = range(source.parent.rdd.getNumPartitions())
+    is_one_to_one = all(
+        group == [index - offset] * (index - offset in parents) for index, group in enumerate(source.groups)
+    )
+    return {**dependency, 'offset': offset, **({} if is_one_to_one else {'groups': source.groups})}
 
 
-class RDD(Actions, PairTransformations, DriverObject):
+class RDD(Actions, NumericActions, PairTransformations, PositionalTransformations, Sampling, Lineage, DriverObject):
     def __init__(
         self,
         context: DriverObject,
@@ -42,9 +48,13 @@ class RDD(Actions, PairTransformations, DriverObject):
     ) -> None:
         """`inputs` is the parent itself if each partition is computed from the parent's partition of the same index."""
         context._check_is_running()
-        self.context = context
+        self.context = self.ctx = context
         self.partitioner = partitioner
         self.is_cached = False
+        self._storage_level = StorageLevel.NONE
+        self._name: str | None = None
+        # The number of records that PySpark serializes together, or None if the batches grow.
+        self._batch_size: int | None = None
         self._operation = operation
         self._partitions = partitions
         self._function = function
@@ -67,7 +77,7 @@ class RDD(Actions, PairTransformations, DriverObject):
 
     def _plan(self) -> Plan:
         """Captures the current values of the variables that the functions use, back to the last shuffle or cache."""
-        if self.is_cached:
+        if self.is_cached or self._wants_checkpoint:
             return self._fixed_plan()
         inputs = self._inputs
         if isinstance(inputs, RDD):
@@ -90,17 +100,18 @@ class RDD(Actions, PairTransformations, DriverObject):
         divide: PartitionFunction,
         after: Callable[[Iterator[Any]], Iterable[Any]],
         partitioner: Partitioner | None = None,
+        **details: Any,
     ) -> RDD:
         application = Application.current
         shuffle = Shuffle(self._plan(), application.shuffle_count, ClosureCopier().copy(divide))
         application.shuffle_count += 1
         shuffle.child = RDD(
-            self.context, operation, partitions, lambda _, records: after(records), [shuffle], partitioner
+            self.context, operation, partitions, lambda _, records: after(records), [shuffle], partitioner, **details
         )
         return shuffle.child
 
     def __repr__(self) -> str:
-        return f'RDD[{self._id}] at {self._operation} in line {self._line}'
+        return f'{self._name or ""} RDD[{self._id}] at {self._operation} in line {self._line}'.lstrip()
 
     def __iter__(self) -> Iterator[Any]:
         raise LabError('A loop cannot read an RDD directly. Call collect() or take(n) first.')
@@ -108,9 +119,28 @@ class RDD(Actions, PairTransformations, DriverObject):
     def getNumPartitions(self) -> int:
         return self._partitions
 
+    def id(self) -> int:
+        return self._id
+
+    def name(self) -> str | None:
+        return self._name
+
+    def setName(self, name: str) -> RDD:
+        self._name = name
+        Application.current.recorder.name_after_variable(self._id)
+        return self
+
+    def getStorageLevel(self) -> StorageLevel:
+        return self._storage_level
+
     def persist(self, storageLevel: StorageLevel = StorageLevel.MEMORY_ONLY) -> RDD:
+        if storageLevel == StorageLevel.NONE:
+            return self
+        if storageLevel.replication > 1:
+            text = 'The lab keeps only one replica of a persisted partition, so a crash can still lose the partition.'
+            Application.current.recorder.warn('storageLevel', text)
         self._fixed_plan()
-        self.is_cached = True
+        self.is_cached, self._storage_level = True, storageLevel
         Application.current.recorder.add_persist(self._id)
         return self
 
@@ -120,7 +150,7 @@ class RDD(Actions, PairTransformations, DriverObject):
     def unpersist(self, blocking: bool = False) -> RDD:
         if self.is_cached:
             Application.current.recorder.add_unpersist(self._id)
-        self.is_cached = False
+        self.is_cached, self._storage_level = False, StorageLevel.NONE
         self._cache = {}
         return self
 
@@ -158,10 +188,6 @@ class RDD(Actions, PairTransformations, DriverObject):
     def flatMapValues(self, f: Function) -> RDD:
         flatten = lambda _, pairs: ((pair[0], value) for pair in pairs for value in f(pair[1]))
         return self._pipe('flatMapValues', flatten, True)
-
-    def zipWithIndex(self) -> RDD:
-        sizes = self._act('zipWithIndex', count_records, list) if self._partitions > 1 else []
-        return self._pipe('zipWithIndex', lambda index, records: zip(records, itertools.count(sum(sizes[:index]))))
 
     def union(self, other: RDD) -> RDD:
         return self.context.union([self, other])

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import collections
 import dis
+import itertools
 import json
 import math
 import re
@@ -71,10 +72,11 @@ class Recorder:
         if self._add_characters(len(text)):
             self._output.append(text)
 
-    def add_rdd(self, **fields: Any) -> int:
+    def add_rdd(self, part: tuple[int, int] | None = None, **fields: Any) -> int:
+        """`part` is the index and the number of RDDs, if one call returns several."""
         frame = self._calling_frame()
-        call = (frame and (frame.f_code, frame.f_lasti), fields['operation'])
-        name = None if fields.get('isInternal') else assigned_variable(frame)
+        call = (frame and (frame.f_code, frame.f_lasti), fields['operation'], part)
+        name = None if fields.get('isInternal') else assigned_variable(frame, part)
         self._iterations[call] += 1
         # Python before 3.11 does not know the column of a call. Any number that tells the calls apart will do.
         position = {'line': self.current_line(), 'column': list(self._iterations).index(call) + 1}
@@ -85,6 +87,9 @@ class Recorder:
 
     def add_persist(self, rdd: int) -> None:
         self._cached.add(rdd)
+        self.name_after_variable(rdd)
+
+    def name_after_variable(self, rdd: int) -> None:
         self._rdds[rdd]['name'] = self._rdds[rdd]['name'] or assigned_variable(self._calling_frame())
 
     def add_unpersist(self, rdd: int) -> None:
@@ -151,10 +156,22 @@ class Recorder:
         return {**reply, 'run': run} if self.is_active else reply
 
 
-def assigned_variable(frame: FrameType | None) -> str | None:
+def assigned_variable(frame: FrameType | None, part: tuple[int, int] | None = None) -> str | None:
     """Returns the variable in which the frame will store the result of its current call."""
     later = (item for item in dis.get_instructions(frame.f_code) if item.offset > frame.f_lasti) if frame else ()
-    following = next((item for item in later if item.opname != 'EXTENDED_ARG'), None)
+    later = (item for item in later if item.opname != 'EXTENDED_ARG')
+    following = next(later, None)
+    if part:
+        if following is None or (following.opname, following.arg) != ('UNPACK_SEQUENCE', part[1]):
+            return None
+        # Since Python 3.13, one instruction can store two variables.
+        stores = itertools.takewhile(lambda item: re.match('STORE_(NAME|FAST|GLOBAL|DEREF)', item.opname), later)
+        names = [
+            name
+            for item in stores
+            for name in ([item.argval] if isinstance(item.argval, str) else item.argval[: item.opname.count('STORE')])
+        ]
+        return names[part[0]] if part[0] < len(names) else None
     if following is None or not re.match('STORE_(NAME|FAST|GLOBAL|DEREF)', following.opname):
         return None
     # Since Python 3.13, one instruction can store one variable and load another.

@@ -24,12 +24,12 @@ class DriverObject:
         # Pyodide compiles each module that it imports, which is slow.
         import difflib
 
-        known = [other for other in dir(type(self)) if not other.startswith('_')]
-        similar = difflib.get_close_matches(name, known, 1, 0.85)
+        known = {other.lower(): other for other in dir(type(self)) if not other.startswith('_')}
+        similar = difflib.get_close_matches(name.lower(), known, 1, 0.85)
         if name in ('toDF', 'read', 'readStream', 'sql', 'createDataFrame', 'range', 'table', 'show'):
             advice = RDD_ONLY
         else:
-            advice = f'Did you mean {similar[0]}?' if similar else f'It supports: {", ".join(known)}.'
+            advice = f'Did you mean {known[similar[0]]}?' if similar else 'The manual lists the supported methods.'
         raise UnsupportedAttributeError(f'The lab does not support {type(self).__name__}.{name}. {advice}')
 
     def __deepcopy__(self, _memo: Any) -> NoReturn:

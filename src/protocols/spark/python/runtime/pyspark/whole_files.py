@@ -1,0 +1,51 @@
+"""Files that a program uses as a whole: through `wholeTextFiles`, or through `addFile` and `SparkFiles`."""
+
+from __future__ import annotations
+
+import math
+import os
+import re
+from pathlib import Path
+
+from .application import Application
+from .refusals import LabError
+
+
+def find_whole_files(paths: str | os.PathLike[str]) -> list[str]:
+    if re.match('(https?|ftp)://', os.fspath(paths)):
+        raise LabError(f'The lab does not download files. Download "{paths}" yourself, and use its file name.')
+    files = Application.current.files
+    return [files.paths_read[split.file] for split in files.split(paths, 1) if split.offset == 0]
+
+
+def pack_files(paths: list[str], min_partitions: int) -> list[list[str]]:
+    """As in Hadoop's CombineFileInputFormat, a partition takes files until it has its share of the bytes."""
+    share = max(1, math.ceil(sum(map(os.path.getsize, paths)) / min_partitions))
+    partitions: list[list[str]] = []
+    size = share
+    for path in paths:
+        if size >= share:
+            partitions.append([])
+            size = 0
+        partitions[-1].append(path)
+        size += os.path.getsize(path)
+    return partitions
+
+
+def read_whole_file(path: str) -> tuple[str, str]:
+    data = Path(path).read_bytes()
+    if path.endswith('.gz') and data.startswith(b'\x1f\x8b'):
+        # Pyodide compiles each module that it imports, which is slow.
+        import gzip
+
+        data = gzip.decompress(data)
+    return f'file:{Path(path).as_posix()}', data.decode(errors='replace')
+
+
+class SparkFiles:
+    @staticmethod
+    def get(filename: str) -> str:
+        path = Application.current.added_files.get(filename)
+        if path is None:
+            raise LabError(f'No added file has the name "{filename}". Call sc.addFile, and pass the name without folders.')
+        return path

@@ -1,0 +1,100 @@
+// pythonPrograms.test.ts compares results with real PySpark. These tests cover what PySpark cannot confirm.
+import { beforeEach, describe, expect, test } from 'vitest'
+import { runWithLocalPython } from '../../../../src/cli/spark/localPython.ts'
+import { simulate } from '../../../../src/engine/run/simulation.ts'
+import { loadNarratedSparkProtocol } from '../../../../src/narration/spark/protocol.ts'
+import { createPysparkRecording } from '../../../../src/protocols/spark/python/pythonRequest.ts'
+import { recordedRunOf } from '../../../../src/protocols/spark/python/recording.ts'
+import { readPage } from '../../../docs/support/pages.ts'
+import real from '../../../pyspark/python-recorded.json' with { type: 'json' }
+import { requirePython } from '../../../support/python.ts'
+import { sparkScenario } from '../../../support/sparkScenarios.ts'
+
+const protocol = await loadNarratedSparkProtocol()
+const files = [{ name: 'helper.py', text: 'def double(x): return 2 * x\n' }]
+
+function run(program: string) {
+  const request = { source: program, path: 'program.py', arguments: [], parallelism: 2, files, hasTerminal: false }
+  const reply = runWithLocalPython(request)
+  expect(reply.error).toBeUndefined()
+  const config = { program, input: { files } }
+  const recording = createPysparkRecording(config, [], reply)
+  return { ...reply, ...recordedRunOf(recording), config: { ...config, recording } }
+}
+
+describe('the methods of the Python RDD', { tags: ['slow'] }, () => {
+  beforeEach(requirePython)
+
+  test.for([
+    ['RDD', 'sc.range(1)'],
+    ['SparkContext', 'sc'],
+  ] as const)(
+    'each public name of PySpark’s %s exists, or is refused by name and listed as missing',
+    ([kind, value]) => {
+      const { output } = run(`for name in ${JSON.stringify(real.names[kind])}:
+    try: getattr(${value}, name)
+    except AttributeError as error: print(error)`)
+      const refused = output
+        .trim()
+        .split('\n')
+        .map((message) => message.match(`does not support ${kind}\\.(\\w+)`)?.[1])
+      const row = readPage('docs/spark.md').text.match(`Missing in \`${kind}\` (.*)`)?.[1] ?? ''
+      const patterns = [...row.matchAll(/`(.*?)`/g)].map(([, name]) => new RegExp(`^${name.replaceAll('*', '.*')}$`))
+      expect(refused).toEqual(real.names[kind].filter((name) => patterns.some((pattern) => pattern.test(name))))
+    },
+  )
+
+  test('each partition of a cartesian product depends on one partition of each parent', () => {
+    const { rdds } = run('sc.range(4).cartesian(sc.range(3, numSlices=3))')
+    expect(rdds[2].dependencies).toMatchObject([
+      { kind: 'narrow', parent: 0, groups: [[0], [0], [0], [1], [1], [1]] },
+      { kind: 'narrow', parent: 1, groups: [[0], [1], [2], [0], [1], [2]] },
+    ])
+  })
+
+  test('the RDDs of randomSplit have the names of their variables', () => {
+    const { rdds } = run('def f():\n    train, test = sc.range(9).randomSplit([2, 1])\n    return train\nf()')
+    expect(rdds.map(({ name, iteration }) => `${name} ${iteration}`)).toEqual(['null 0', 'train 0', 'test 0'])
+  })
+
+  test('after a checkpoint, no task needs the earlier lineage, even if a crash has lost its shuffle files', () => {
+    const { config } = run(`sc.setCheckpointDir("saved")
+sums = sc.range(6).keyBy(lambda x: x % 2).reduceByKey(max)
+sums.checkpoint()
+for _ in range(20): print(sums.values().sum())`)
+    const { tasks, output, violations } = simulate(
+      protocol,
+      sparkScenario(config, [{ do: 'crash', node: 'E1', at_ms: 8000 }]),
+    )
+    expect({ output, violations }).toEqual({ output: '9\n'.repeat(20), violations: [] })
+    expect(tasks.at(-1).executor).not.toBe('E1')
+    expect(tasks.filter(({ computed }) => computed.some(({ rdd }) => rdd === 0))).toHaveLength(2)
+  })
+
+  test('toDebugString indents each stage', () => {
+    const { output } = run('print(sc.range(4).keyBy(str).groupByKey(3).keys().cache().toDebugString().decode())')
+    expect(output.split('\n')).toEqual([
+      '(3) RDD[3] at keys in line 1 [Memory Serialized 1x Replicated]',
+      ' |  RDD[2] at groupByKey in line 1',
+      ' +-(2) RDD[1] at keyBy in line 1',
+      '    |  RDD[0] at parallelize in line 1',
+      '',
+    ])
+  })
+
+  test('actions on an RDD without partitions need no task', () => {
+    const { config } = run('empty = sc.emptyRDD()\nprint(empty.map(str).collect(), empty.groupByKey(2).count())')
+    expect(simulate(protocol, sparkScenario(config))).toMatchObject({ status: 'done', output: '[] 0\n' })
+  })
+
+  test('tasks can use a module from addPyFile', () => {
+    expect(run('sc.addPyFile("helper.py")\nimport helper\nprint(sc.range(3).map(helper.double).sum())').output).toBe(
+      '6\n',
+    )
+  })
+
+  test('a storage level with replicas causes a warning', () => {
+    const { warnings } = run('import pyspark\nsc.range(1).persist(pyspark.StorageLevel.MEMORY_ONLY_2)')
+    expect(warnings).toMatchObject([{ code: 'storageLevel', line: 2 }])
+  })
+})
