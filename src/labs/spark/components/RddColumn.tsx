@@ -69,6 +69,7 @@ export function RddColumn(props: SparkScene & { slot: PositionedRddColumnOrPlace
         {layout.hasInlineOperations && <tspan dx={8}>{operations}</tspan>}
       </text>
       {!layout.hasInlineOperations && <SmallFigureText x={x} y={lane.top - 12.5} text={operations} width={width} />}
+      {rdd.partitions === 0 && <SmallFigureText x={x} y={lane.top + 16} text="no partitions" width={width} />}
       {boxes.map(({ partition: row, ...rect }, position) =>
         isDefined ? (
           <g key={row} data-partition={row}>

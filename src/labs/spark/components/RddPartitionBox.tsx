@@ -79,7 +79,7 @@ export function RddPartitionBox(props: PartitionBoxProps) {
     return { rest: isImplied ? '' : STATUS_WORDS[status] }
   }
   const { records = [], rest }: { records?: string[]; rest?: string } = hidesRecords
-    ? { rest: 'not stored' }
+    ? { rest: props.model.driver.rdds[props.slot.rddId]?.isCheckpointed ? 'in a checkpoint' : 'not stored' }
     : describeStatus()
   const center = rectCenter(rect)
   const size = clamp(Math.floor(maxFontSize), 13, MAX_FONT_SIZE)
