@@ -155,7 +155,9 @@ class SparkContext(DriverObject):
             raise LabError('The lab reads files only as text. Remove use_unicode=False.')
         groups = pack_files(find_whole_files(path), self._check_partitions(minPartitions or self.defaultMinPartitions))
         number_of = Application.current.files.paths_read.index
-        splits = [{'file': number_of(group[0]), 'offset': 0, 'length': sum(map(os.path.getsize, group))} for group in groups]
+        splits = [
+            {'file': number_of(group[0]), 'offset': 0, 'length': sum(map(os.path.getsize, group))} for group in groups
+        ]
         read = lambda index: map(read_whole_file, groups[index])
         return self._create_source('wholeTextFiles', len(groups), read, splits=splits).setName(os.fspath(path))
 

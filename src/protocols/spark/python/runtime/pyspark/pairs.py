@@ -1,27 +1,21 @@
-"""The transformations of an RDD that group, join or sort records by key."""
+"""The transformations of an RDD that group or join records by key."""
 
 from __future__ import annotations
 
-import bisect
 import copy
 import itertools
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NamedTuple
 
-from .actions import Function, count_records
-from .application import Application
+from .actions import Function
 from .hashing import portable_hash
 from .refusals import LabError
 from .resultiterable import ResultIterable
-from .sampling import draw_copies, sample_partition
 
 if TYPE_CHECKING:
     # Python 3.10 does not have this type.
     from typing import Self
 
 Pairs = Iterable[Any]
-
-SAMPLES_PER_PARTITION = 20
-SORT_SAMPLE_SEED = 1
 
 
 class Partitioner(NamedTuple):
@@ -108,17 +102,6 @@ class PairTransformations:
     def partitionBy(self, numPartitions: int | None, partitionFunc: Function = portable_hash) -> Self:
         partitioner = self._partitioner(numPartitions, partitionFunc)
         return self if self.partitioner == partitioner else self._by_key('partitionBy', partitioner, iter, iter)
-
-    def repartitionAndSortWithinPartitions(
-        self,
-        numPartitions: int | None = None,
-        partitionFunc: Function = portable_hash,
-        ascending: bool = True,
-        keyfunc: Function = identity,
-    ) -> Self:
-        sort = lambda pairs: sorted(pairs, key=lambda pair: keyfunc(pair[0]), reverse=not ascending)
-        partitioner = self._partitioner(numPartitions, partitionFunc)
-        return self._by_key('repartitionAndSortWithinPartitions', partitioner, iter, sort)
 
     def _combine(
         self, operation: str, partitioner: Partitioner, create: Function, add: Function, merge: Function
@@ -242,43 +225,3 @@ class PairTransformations:
     def intersection(self, other: Self) -> Self:
         matched = lambda record, left, right: [record] if left and right else []
         return self._cogroup('intersection', [other], None, matched, is_keyed=False)
-
-    def sortByKey(self, ascending: bool = True, numPartitions: int | None = None, keyfunc: Function = identity) -> Self:
-        return self._sort('sortByKey', ascending, numPartitions, keyfunc)
-
-    def sortBy(self, keyfunc: Function, ascending: bool = True, numPartitions: int | None = None) -> Self:
-        keyed = self._pipe(
-            'keyBy', lambda _, records: ((keyfunc(record), record) for record in records), isInternal=True
-        )
-        return keyed._sort('sortBy', ascending, numPartitions, identity)
-
-    def _sort(self, operation: str, ascending: bool, count: int | None, order_of: Function) -> Self:
-        """Runs two jobs at once, to count and to sample the keys. The sample gives each partition its key range."""
-        count = self._partitioner(count).partitions
-        keeps_keys = operation == 'sortByKey'
-
-        def sort(pairs: Pairs) -> list[Any]:
-            ordered = sorted(pairs, key=lambda pair: order_of(pair[0]), reverse=not ascending)
-            return ordered if keeps_keys else [value for _, value in ordered]
-
-        if count == 1:
-            single = self._merge_partitions(1, isInternal=True) if self.getNumPartitions() > 1 else self
-            return single._pipe(operation, lambda _, pairs: sort(pairs), keeps_keys)
-        size = self._act(operation, count_records, sum, sortPreparation='count')
-        if size == 0:
-            return self
-        fraction = SAMPLES_PER_PARTITION * count / size
-
-        def sample(pairs: Pairs) -> list[Any]:
-            count_copies = lambda generator, _: draw_copies(generator, False, fraction)
-            index = Application.current.task.partition
-            return [pair[0] for pair in sample_partition(SORT_SAMPLE_SEED, index, pairs, count_copies)]
-
-        keys = sorted(map(order_of, self._act(operation, sample, list, sortPreparation='sample')))
-        bounds = [keys[len(keys) * i // count] for i in range(1, count)]
-
-        def range_of(key: Any) -> int:
-            index = bisect.bisect_left(bounds, order_of(key))
-            return index if ascending else count - 1 - index
-
-        return self._by_key(operation, Partitioner(count, range_of, True), iter, sort, keeps_keys)

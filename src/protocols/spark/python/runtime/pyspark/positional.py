@@ -51,7 +51,9 @@ class PositionalTransformations:
     def cartesian(self, other: Self) -> Self:
         self.context._check_rdds([other])
         sources = list(itertools.product(range(self.getNumPartitions()), range(other.getNumPartitions())))
-        inputs = [Narrow(rdd._fixed_plan(), [[pair[side]] for pair in sources]) for side, rdd in enumerate((self, other))]
+        inputs = [
+            Narrow(rdd._fixed_plan(), [[pair[side]] for pair in sources]) for side, rdd in enumerate((self, other))
+        ]
         left_size, right_size = self._batch_size, other._batch_size
 
         # PySpark pairs whole batches, which decides the order of the pairs.

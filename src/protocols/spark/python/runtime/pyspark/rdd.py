@@ -15,6 +15,7 @@ from .pairs import PairTransformations, Partitioner
 from .positional import PositionalTransformations
 from .refusals import DriverObject, LabError
 from .sampling import Sampling
+from .sorting import Sorting
 from .storagelevel import StorageLevel
 
 __all__ = ['RDD', 'portable_hash']
@@ -35,7 +36,9 @@ def describe_dependency(source: Narrow | Shuffle) -> dict[str, Any]:
     return {**dependency, 'offset': offset, **({} if is_one_to_one else {'groups': source.groups})}
 
 
-class RDD(Actions, NumericActions, PairTransformations, PositionalTransformations, Sampling, Lineage, DriverObject):
+class RDD(
+    Actions, NumericActions, PairTransformations, PositionalTransformations, Sampling, Sorting, Lineage, DriverObject
+):
     def __init__(
         self,
         context: DriverObject,

@@ -47,5 +47,5 @@ class SparkFiles:
     def get(filename: str) -> str:
         path = Application.current.added_files.get(filename)
         if path is None:
-            raise LabError(f'No added file has the name "{filename}". Call sc.addFile, and pass the name without folders.')
+            raise LabError(f'No added file has the name "{filename}". Call sc.addFile first, and omit the folders.')
         return path
