@@ -1,14 +1,12 @@
-"""The transformations of an RDD that group, join or sort records by key."""
+"""The transformations of an RDD that group or join records by key."""
 
 from __future__ import annotations
 
-import bisect
 import copy
 import itertools
-import random
 from typing import TYPE_CHECKING, Any, Callable, Iterable, Iterator, NamedTuple
 
-from .actions import Function, count_records
+from .actions import Function
 from .hashing import portable_hash
 from .refusals import LabError
 from .resultiterable import ResultIterable
@@ -18,8 +16,6 @@ if TYPE_CHECKING:
     from typing import Self
 
 Pairs = Iterable[Any]
-
-SAMPLES_PER_PARTITION = 20
 
 
 class Partitioner(NamedTuple):
@@ -100,7 +96,7 @@ class PairTransformations:
 
     def _partitioner(self, count: int | None, function: Function = portable_hash) -> Partitioner:
         if count is None:
-            count = self.context._configured_parallelism or self.getNumPartitions()
+            count = self.context._configured_parallelism or self.getNumPartitions() or 1
         return Partitioner(self.context._check_partitions(count), function)
 
     def partitionBy(self, numPartitions: int | None, partitionFunc: Function = portable_hash) -> Self:
@@ -132,6 +128,10 @@ class PairTransformations:
         self, func: Function, numPartitions: int | None = None, partitionFunc: Function = portable_hash
     ) -> Self:
         return self._combine('reduceByKey', self._partitioner(numPartitions, partitionFunc), identity, func, func)
+
+    def reduceByKeyLocally(self, func: Function) -> dict[Any, Any]:
+        reduce_values = lambda pairs: combine(pairs, identity, func)
+        return self._act('reduceByKeyLocally', reduce_values, lambda pairs: dict(reduce_values(pairs)))
 
     def aggregateByKey(
         self,
@@ -168,8 +168,11 @@ class PairTransformations:
             keeps_keys=False,
         )
 
-    def _cogroup(self, operation: str, other: Self, count: int | None, emit: Function, is_keyed: bool = True) -> Self:
-        """PySpark marks each value with its side, 1 or 2, and groups the union. So one stage reads both inputs."""
+    def _cogroup(
+        self, operation: str, others: list[Self], count: int | None, emit: Function, is_keyed: bool = True
+    ) -> Self:
+        """PySpark marks each value with its side, from 1, and groups the union. So one stage reads all inputs."""
+        side_numbers = range(1, len(others) + 2)
 
         def mark(_index: int, *sides: Iterator[Any]) -> Pairs:
             for side, records in enumerate(sides, 1):
@@ -180,12 +183,12 @@ class PairTransformations:
         def after(groups: Pairs) -> Iterator[Any]:
             for key, marked in merge_groups(groups):
                 yield from emit(
-                    key, *(ResultIterable(value for side, value in marked if side == own) for own in (1, 2))
+                    key, *(ResultIterable(value for side, value in marked if side == own) for own in side_numbers)
                 )
 
-        inputs, partitions, shared = self.context._union_inputs([self, other], is_keyed, lambda rdd: rdd._plan())
+        inputs, partitions, shared = self.context._union_inputs([self, *others], is_keyed, lambda rdd: rdd._plan())
         partitioner = self._partitioner(
-            count if count is not None else self.context._configured_parallelism or partitions
+            count if count is not None else self.context._configured_parallelism or partitions or 1
         )
         create = self.context._create_rdd
         if shared == partitioner:
@@ -194,67 +197,31 @@ class PairTransformations:
         return union._by_key(operation, partitioner, group, after, is_keyed)
 
     def cogroup(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('cogroup', other, numPartitions, lambda key, left, right: [(key, (left, right))])
+        return self._cogroup('cogroup', [other], numPartitions, lambda key, left, right: [(key, (left, right))])
+
+    def groupWith(self, other: Self, *others: Self) -> Self:
+        return self._cogroup('groupWith', [other, *others], None, lambda key, *sides: [(key, sides)])
 
     def join(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('join', other, numPartitions, join_values(False, False))
+        return self._cogroup('join', [other], numPartitions, join_values(False, False))
 
     def leftOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('leftOuterJoin', other, numPartitions, join_values(True, False))
+        return self._cogroup('leftOuterJoin', [other], numPartitions, join_values(True, False))
 
     def rightOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('rightOuterJoin', other, numPartitions, join_values(False, True))
+        return self._cogroup('rightOuterJoin', [other], numPartitions, join_values(False, True))
 
     def fullOuterJoin(self, other: Self, numPartitions: int | None = None) -> Self:
-        return self._cogroup('fullOuterJoin', other, numPartitions, join_values(True, True))
+        return self._cogroup('fullOuterJoin', [other], numPartitions, join_values(True, True))
 
     def subtractByKey(self, other: Self, numPartitions: int | None = None) -> Self:
         unmatched = lambda key, left, right: [(key, value) for value in left if not right]
-        return self._cogroup('subtractByKey', other, numPartitions, unmatched)
+        return self._cogroup('subtractByKey', [other], numPartitions, unmatched)
 
     def subtract(self, other: Self, numPartitions: int | None = None) -> Self:
         unmatched = lambda record, left, right: [record for _ in left if not right]
-        return self._cogroup('subtract', other, numPartitions, unmatched, is_keyed=False)
+        return self._cogroup('subtract', [other], numPartitions, unmatched, is_keyed=False)
 
     def intersection(self, other: Self) -> Self:
         matched = lambda record, left, right: [record] if left and right else []
-        return self._cogroup('intersection', other, None, matched, is_keyed=False)
-
-    def sortByKey(self, ascending: bool = True, numPartitions: int | None = None, keyfunc: Function = identity) -> Self:
-        return self._sort('sortByKey', ascending, numPartitions, keyfunc)
-
-    def sortBy(self, keyfunc: Function, ascending: bool = True, numPartitions: int | None = None) -> Self:
-        keyed = self._pipe(
-            'keyBy', lambda _, records: ((keyfunc(record), record) for record in records), isInternal=True
-        )
-        return keyed._sort('sortBy', ascending, numPartitions, identity)
-
-    def _sort(self, operation: str, ascending: bool, count: int | None, order_of: Function) -> Self:
-        """Runs two jobs at once, to count and to sample the keys. The sample gives each partition its key range."""
-        count = self._partitioner(count).partitions
-        keeps_keys = operation == 'sortByKey'
-
-        def sort(pairs: Pairs) -> list[Any]:
-            ordered = sorted(pairs, key=lambda pair: order_of(pair[0]), reverse=not ascending)
-            return ordered if keeps_keys else [value for _, value in ordered]
-
-        if count == 1:
-            single = self._merge_partitions(1, isInternal=True) if self.getNumPartitions() > 1 else self
-            return single._pipe(operation, lambda _, pairs: sort(pairs), keeps_keys)
-        size = self._act(operation, count_records, sum, sortPreparation='count')
-        if size == 0:
-            return self
-        fraction = SAMPLES_PER_PARTITION * count / size
-
-        def sample(pairs: Pairs) -> list[Any]:
-            generator = random.Random(0)
-            return [pair[0] for i, pair in enumerate(pairs) if i == 0 or generator.random() < fraction]
-
-        keys = sorted(map(order_of, self._act(operation, sample, list, sortPreparation='sample')))
-        bounds = [keys[len(keys) * i // count] for i in range(1, count)]
-
-        def range_of(key: Any) -> int:
-            index = bisect.bisect_left(bounds, order_of(key))
-            return index if ascending else count - 1 - index
-
-        return self._by_key(operation, Partitioner(count, range_of, True), iter, sort, keeps_keys)
+        return self._cogroup('intersection', [other], None, matched, is_keyed=False)
