@@ -35,8 +35,8 @@ import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceProperties } from './properties.ts'
 import { prerecordedOutputLines } from './recorded/replay.ts'
 import { mutationRefusalIfJobIsPrerecorded } from './recorded/restrictions.ts'
-import { prerecordedJobOf } from './recorded/schema.ts'
-import { measurePrerecordedJobSize, validatePrerecordedJob } from './recorded/validatePrerecordedJob.ts'
+import { prerecordedJobsOf } from './recorded/schema.ts'
+import { measurePrerecordedJobs, validatePrerecordedJob } from './recorded/validatePrerecordedJob.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from './state.ts'
 import { mapReduceUserCodeRunner } from './user-functions/precompute.ts'
 import { loadMapReduceSandbox } from './user-functions/sandbox.ts'
@@ -141,8 +141,9 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
   ]
   // The job's output is also stored in blocks. It contains each word plus a count, so it is estimated at four times the
   // size of the input. A prerecorded job's output is known.
-  const recorded = prerecordedJobOf(config)
-  const outputBytes = recorded ? prerecordedOutputLines(recorded).flat().join('\n').length : 4 * bytes
+  const recorded = prerecordedJobsOf(config)
+  const outputBytes =
+    recorded.length > 0 ? recorded.flatMap(prerecordedOutputLines).flat().join('\n').length : 4 * bytes
   const outputBlocks = Math.ceil(outputBytes / block_bytes) + reducers
   if (errors.length === 0 && outputBlocks > 4 * MAPREDUCE_LIMITS.blocks + MAPREDUCE_LIMITS.reducers) {
     errors.push(
@@ -188,8 +189,7 @@ function estimateHeartbeats(config: MapReduceConfig, bytes: number, maps: number
   // The key-value pairs are at most five times as large as the input text. The worst case is a word of one letter,
   // which gets a 4-byte count.
   const perByte = 1 / read_mb_s + 1 / map_mb_s + 5 / reduce_mb_s + 10 / net_mb_s
-  const recorded = prerecordedJobOf(config)
-  const recorded_s = recorded ? (measurePrerecordedJobSize(recorded).bytes / 1e6) * (1 / reduce_mb_s + 1 / net_mb_s) : 0
+  const recorded_s = (measurePrerecordedJobs(prerecordedJobsOf(config)).bytes / 1e6) * (1 / reduce_mb_s + 1 / net_mb_s)
   // Each job of a chain is assumed to have as much input as the first job.
   const jobs = plannedJobsOf(config)
   const tasks = jobs.length * maps + sumOfField(jobs, 'reducers')

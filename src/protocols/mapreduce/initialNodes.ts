@@ -5,7 +5,7 @@ import { plannedJobsOf } from './chain/jobs.ts'
 import { type MapReduceConfig, type MapReduceWorkerConfig, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { prerecordedOutputFileContents, prerecordedOutputLines } from './recorded/replay.ts'
-import { prerecordedJobOf } from './recorded/schema.ts'
+import { prerecordedJobsOf } from './recorded/schema.ts'
 import { inputModeOfMapFunction } from './settings.ts'
 import {
   MAPREDUCE_CLIENT,
@@ -34,7 +34,7 @@ export function mapReduceInitialNodes(config: MapReduceConfig, texts: Scenario['
 function clientState(config: MapReduceConfig, texts: Scenario['files']): MapReduceClientState {
   const jobs = plannedJobsOf(config)
   const [{ functions }] = jobs
-  const recorded = prerecordedJobOf(config)
+  const recorded = prerecordedJobsOf(config).at(-1)
   return {
     role: 'client',
     input: jobInputFiles(config, texts),

@@ -45,7 +45,7 @@ import {
 import { mapReduceModelCheckSpec } from './modelCheckSpec.ts'
 import { mapReducePreconditionErrors } from './preconditions.ts'
 import { listAttemptIdIfFetchedTwice, mapReduceProperties } from './properties.ts'
-import { prerecordedJobOf } from './recorded/schema.ts'
+import { prerecordedJobsOf } from './recorded/schema.ts'
 import { mapReduceResult } from './result.ts'
 import { mapReduceClientRole } from './roles/client.ts'
 import { mapReduceMasterRole } from './roles/master.ts'
@@ -106,9 +106,9 @@ export const mapReduceProtocol: MapReduceProtocol = {
   listing: ({ config }) => {
     const { input, job } = config as MapReduceConfig
     if (input === undefined) return HDFS_PSEUDOCODE
-    const recorded = prerecordedJobOf({ job })
-    if (recorded !== undefined)
-      return recorded.reduces.length > 0 ? PRERECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
+    const recorded = prerecordedJobsOf({ job })
+    if (recorded.length > 0)
+      return recorded.some(({ reduces }) => reduces.length > 0) ? PRERECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
     return job === 'wordcount' ? MAPREDUCE_PSEUDOCODE : USER_JOB_PSEUDOCODE
   },
   behavior: (scenario) => {

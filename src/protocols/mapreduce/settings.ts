@@ -9,7 +9,7 @@ import { countInputFiles } from './data/inputFiles.ts'
 import type { JobProcessingOptions } from './data/taskExecution.ts'
 import type { MapReduceFact } from './facts.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from './messages.ts'
-import { prerecordedJobOf } from './recorded/schema.ts'
+import { prerecordedJobsOf } from './recorded/schema.ts'
 import type { JobPositionInChain, MapInputMode } from './state.ts'
 
 export type MapReduceContext = HandlerContext<MapReduceMessage, MapReduceTimer, MapReduceFact>
@@ -89,8 +89,8 @@ export function mapReduceSettingsOf(
 ): MapReduceSettings {
   const { read_mb_s, map_mb_s, reduce_mb_s, net_mb_s, task_start_s } = config.costs
   const jobs = plannedJobsOf(config)
-  const { functions, reducers, skipCombiner } = jobs[job - 1] ?? jobs[0]
-  const recorded = prerecordedJobOf(config)
+  const { functions, reducers, skipCombiner, splitBytes } = jobs[job - 1] ?? jobs[0]
+  const recorded = prerecordedJobsOf(config)[job - 1]
   const timeout_us = secondsToMicroseconds(config.timeout_s)
   // One megabyte per second equals one byte per microsecond.
   const transfer_us = (bytes: number) => Math.ceil(bytes / net_mb_s)
@@ -111,9 +111,9 @@ export function mapReduceSettingsOf(
       reducers,
     },
     ...(jobs.length > 1 && { chain: { job, jobCount: jobs.length } }),
-    fileCount: jobs[job - 2]?.reducers ?? countInputFiles(config),
+    fileCount: jobs[job - 2]?.outputFiles ?? jobs[job - 2]?.reducers ?? countInputFiles(config),
     blockBytes: config.block_bytes,
-    splitBytes: config.split_bytes ?? config.block_bytes,
+    splitBytes: splitBytes ?? config.split_bytes ?? config.block_bytes,
     slowstart: config.slowstart,
     speculative: config.speculative,
     heartbeat_us: secondsToMicroseconds(config.heartbeat_s),

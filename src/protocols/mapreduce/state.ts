@@ -74,6 +74,10 @@ export interface PlannedJob {
   readonly reducers: number
   /** Present if the job runs no combiner, even if the scenario's combiner is on. */
   readonly skipCombiner?: true
+  /** Present if the job has no reducers, so that each map task writes an output file. */
+  readonly outputFiles?: number
+  /** Present if the job has its own split size. */
+  readonly splitBytes?: number
 }
 
 /** The position of a job in a chain. `job` starts at 1. */

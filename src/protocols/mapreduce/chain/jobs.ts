@@ -2,7 +2,7 @@ import { createArray } from '../../../engine/text/collections.ts'
 import { withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceConfig } from '../config.ts'
 import type { UserJob } from '../jobSchema.ts'
-import { prerecordedJobOf } from '../recorded/schema.ts'
+import { prerecordedJobsOf } from '../recorded/schema.ts'
 import type { PlannedJob } from '../state.ts'
 
 /** Returns the jobs with user-defined functions as the scenario lists them, without expanding `repeat`. */
@@ -18,8 +18,16 @@ export function userDefinedJobsOf({ job }: Pick<MapReduceConfig, 'job'>): readon
 export function plannedJobsOf(
   config: Pick<MapReduceConfig, 'job' | 'reducers'>,
 ): readonly [PlannedJob, ...PlannedJob[]] {
-  const recorded = prerecordedJobOf(config)
-  if (recorded !== undefined) return [{ reducers: recorded.reduces.length }]
+  const recorded = prerecordedJobsOf(config).map(
+    ({ maps, reduces, combiner, split_bytes }): PlannedJob =>
+      withoutUndefinedFields({
+        reducers: reduces.length,
+        skipCombiner: combiner === undefined || undefined,
+        outputFiles: reduces.length === 0 ? maps.length : undefined,
+        splitBytes: split_bytes,
+      }),
+  )
+  if (recorded[0] !== undefined) return [recorded[0], ...recorded.slice(1)]
   const [first = { reducers: config.reducers }, ...later] = userDefinedJobsOf(config).flatMap(
     ({ name, reducers = config.reducers, repeat = 1, skipCombiner, ...functions }) =>
       createArray(

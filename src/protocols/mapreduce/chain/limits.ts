@@ -51,9 +51,14 @@ export function validateJobChainLimits(config: MapReduceConfig, inputSizes: read
     ]
   }
   const { block_bytes: blockBytes, split_bytes: splitBytes = blockBytes } = config
-  for (const [i, { reducers }] of jobs.entries()) {
+  for (const [i, { reducers, splitBytes: ownSplitBytes }] of jobs.entries()) {
     const sizes = i === 0 ? inputSizes : createArray(jobs[i - 1]?.reducers ?? 0, () => 0)
-    const exceeded = findExceededChainLimit(sizes, { jobCount, reducers, blockBytes, splitBytes })
+    const exceeded = findExceededChainLimit(sizes, {
+      jobCount,
+      reducers,
+      blockBytes,
+      splitBytes: ownSplitBytes ?? splitBytes,
+    })
     if (exceeded === undefined) continue
     const expected = `at most ${formatChainLimit(exceeded)} for each job in a chain of ${jobCount} jobs`
     return [createExpectedGotError('config.job', expected, exceeded.amount)]

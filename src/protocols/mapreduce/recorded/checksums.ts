@@ -1,6 +1,12 @@
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { fnv1aHash } from '../../../engine/text/fnv1aHash.ts'
-import { filesOfPythonJob, type PrerecordedMapTask, type PrerecordedReduceTask, type PythonJob } from './schema.ts'
+import {
+  filesOfPythonJob,
+  type PrerecordedMapTask,
+  type PrerecordedReduceTask,
+  type PythonJob,
+  type PythonProgram,
+} from './schema.ts'
 
 /** A 32-bit FNV-1a hash of the value's JSON. It detects accidental edits, and is not a signature. */
 function checksumOf(value: unknown): string {
@@ -20,3 +26,6 @@ export const checksumOfReduceTask = ({ input, output }: Pick<PrerecordedReduceTa
 
 export const checksumOfPythonJob = (job: PythonJob): string =>
   checksumOf([filesOfPythonJob(job).map(({ name, text }) => [name, text]), job.mappers, job.reducers, job.options])
+
+export const checksumOfPythonProgram = ({ kind, file, helpers, mappers, reducers, ...rest }: PythonProgram): string =>
+  checksumOf([kind, [file, ...helpers].map(({ name, text }) => [name, text]), mappers, reducers, rest.arguments])

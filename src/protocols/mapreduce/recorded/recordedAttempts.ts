@@ -16,7 +16,8 @@ export function startWritingMapOutputFile(
   ctx: MapReduceContext,
 ): void {
   ctx.note?.({ kind: 'mapOutputFileStarted', task: a.task, lineCount: a.report?.outputRecords ?? 0 })
-  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), prerecordedOutputFileContents(job, a.task), settings, ctx)
+  const file = nameOfOutputFile(a.task, settings.chain)
+  a.write = startFileWrite(a.id, file, prerecordedOutputFileContents(job, a.task), settings, ctx)
 }
 
 /** Sorts the fetched pairs as in the real job, and starts to write the prerecorded output to HDFS. */
@@ -38,5 +39,6 @@ export function replayReducer(
     inputRecords: report.inputRecords,
     lineCount: output.length,
   })
-  a.write = startFileWrite(a.id, nameOfOutputFile(a.task), prerecordedOutputFileContents(job, a.task), settings, ctx)
+  const file = nameOfOutputFile(a.task, settings.chain)
+  a.write = startFileWrite(a.id, file, prerecordedOutputFileContents(job, a.task), settings, ctx)
 }

@@ -76,7 +76,7 @@ export function replayReduceTask(
 
 const sortLines = (data: ByteString): ByteString => data.split('\n').sort().join('\n')
 
-function splitAtFirstTab(line: string): PrerecordedKeyValuePair {
+export function splitAtFirstTab(line: string): PrerecordedKeyValuePair {
   const tab = line.indexOf('\t')
   return tab < 0 ? [line, ''] : [line.slice(0, tab), line.slice(tab + 1)]
 }

@@ -55,6 +55,8 @@ const pythonFile = strictObjectSchema({
   ),
 })
 
+const optionsText = v.pipe(v.string('text'), v.maxLength(5000, 'at most 5000 characters'))
+
 const pythonJobFields = {
   mapper: withDescription('The mapper script.', pythonFile),
   combiner: optionalField('The combiner script.', pythonFile),
@@ -65,10 +67,7 @@ const pythonJobFields = {
   ),
   mappers: withDescription('The wanted number of map tasks, as in `mapreduce.job.maps`.', integerSchema(1, 2000)),
   reducers: withDescription('The number of reduce tasks.', integerSchema(0, 100)),
-  options: withDescription(
-    'Further options of Hadoop Streaming: `-D`, `-partitioner` and `-cmdenv`.',
-    v.pipe(v.string('text'), v.maxLength(5000, 'at most 5000 characters')),
-  ),
+  options: withDescription('Further options of Hadoop Streaming: `-D`, `-partitioner` and `-cmdenv`.', optionsText),
 }
 
 export const pythonJobSchema = strictObjectSchema(pythonJobFields)
@@ -77,15 +76,24 @@ export const pythonJobSchema = strictObjectSchema(pythonJobFields)
 export type PythonJob = v.InferOutput<typeof pythonJobSchema>
 export type PythonJobFile = PythonJob['mapper']
 
-/** The schema of `config.job.recorded`. */
-export const prerecordedJobSchema = strictObjectSchema({
-  python: optionalField(
-    'The source of a Python job from the job editor. Opening the scenario never runs it.',
-    strictObjectSchema({
-      ...pythonJobFields,
-      checksum: withDescription('A checksum of the other fields, which detects edits.', checksum),
-    }),
+const pythonProgramFields = {
+  kind: withDescription(
+    'The library that the program uses: mrjob, or a module in the style of `MapReduce.py`.',
+    v.picklist(['mrjob', 'MapReduce.py'], '"mrjob" or "MapReduce.py"'),
   ),
+  file: withDescription('The program.', pythonFile),
+  helpers: pythonJobFields.helpers,
+  arguments: withDescription('The program’s own arguments, as on a command line.', optionsText),
+  mappers: pythonJobFields.mappers,
+  reducers: pythonJobFields.reducers,
+}
+
+export const pythonProgramSchema = strictObjectSchema(pythonProgramFields)
+
+/** A job whose mapper and reducer are in one file, with its settings. */
+export type PythonProgram = v.InferOutput<typeof pythonProgramSchema>
+
+const recordedTaskFields = {
   mapper: optionalField('The mapper command. The page shows it as text and never runs it.', displayText),
   combiner: optionalField('The combiner command. The page shows it as text and never runs it.', displayText),
   reducer: optionalField('The reducer command. The page shows it as text and never runs it.', displayText),
@@ -102,6 +110,34 @@ export const prerecordedJobSchema = strictObjectSchema({
     'The reduce tasks, in order. The list is empty if the job has no reducers.',
     v.array(reduceTask),
   ),
+}
+
+/** The schema of `config.job.recorded`. */
+export const prerecordedJobSchema = strictObjectSchema({
+  python: optionalField(
+    'The source of a Python job from the job editor. Opening the scenario never runs it.',
+    strictObjectSchema({
+      ...pythonJobFields,
+      checksum: withDescription('A checksum of the other fields, which detects edits.', checksum),
+    }),
+  ),
+  program: optionalField(
+    'The source of a job that is one Python program. Opening the scenario never runs it.',
+    strictObjectSchema({
+      ...pythonProgramFields,
+      checksum: withDescription('A checksum of the other fields, which detects edits.', checksum),
+    }),
+  ),
+  ...recordedTaskFields,
+  later_jobs: optionalField(
+    'The further jobs of a chain, such as the later steps of an mrjob program. Each reads the output files of the previous job.',
+    v.array(
+      strictObjectSchema({
+        split_bytes: withDescription('The split size of this job.', integerSchema(1, Number.MAX_SAFE_INTEGER)),
+        ...recordedTaskFields,
+      }),
+    ),
+  ),
 })
 
 /** A run of `clusterscope streaming` or of a Python job: what each task read and wrote. All strings are text, not bytes. */
@@ -110,9 +146,25 @@ export type PrerecordedMapTask = PrerecordedJob['maps'][number]
 export type PrerecordedReduceTask = PrerecordedJob['reduces'][number]
 export type PrerecordedKeyValuePair = PrerecordedMapTask['output'][number]
 
-/** Returns the scenario's prerecorded job, or undefined if the scenario has no job of this kind. */
+/** Returns the scenario's prerecorded job, which in a chain is the first job, or undefined if it has none. */
 export function prerecordedJobOf({ job }: { readonly job?: unknown }): PrerecordedJob | undefined {
   return typeof job === 'object' && job !== null && 'recorded' in job ? (job.recorded as PrerecordedJob) : undefined
+}
+
+/** Returns the prerecorded jobs in the order in which they run. The list is empty for any other kind of job. */
+export function prerecordedJobsOf(config: {
+  readonly job?: unknown
+}): readonly (PrerecordedJob & { readonly split_bytes?: number })[] {
+  const first = prerecordedJobOf(config)
+  return first === undefined ? [] : [first, ...(first.later_jobs ?? [])]
+}
+
+/** Returns the source of the scenario's job, or undefined if the job is not a single Python program. */
+export function pythonProgramOf(config: { readonly job?: unknown }): PythonProgram | undefined {
+  const stored = prerecordedJobOf(config)?.program
+  if (stored === undefined) return undefined
+  const { checksum: _, ...program } = stored
+  return program
 }
 
 /** Returns the scripts of a Python job, followed by its helper files. */

@@ -14,7 +14,7 @@ import type { StreamingCommand, StreamingJob } from './streamingJob.ts'
 const ALLOWED_FLAGS: readonly StreamingFlag[] = ['-D', '-partitioner', '-cmdenv']
 
 /** Splits options into words as a shell does, so that the user can paste them from a command with several lines. */
-function splitShellWords(text: string): string[] {
+export function splitShellWords(text: string): string[] {
   const words = text.replace(/\\\r?\n|\\\s*$/g, ' ').match(/(?:'[^']*'|"[^"]*"|\S)+/g) ?? []
   return words.map((word) => word.replace(/'([^']*)'|"([^"]*)"/g, '$1$2'))
 }

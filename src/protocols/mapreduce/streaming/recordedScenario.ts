@@ -9,13 +9,16 @@ import {
   checksumOfMapInput,
   checksumOfMapTask,
   checksumOfPythonJob,
+  checksumOfPythonProgram,
   checksumOfReduceTask,
 } from '../recorded/checksums.ts'
+import { splitAtFirstTab } from '../recorded/replay.ts'
 import {
   PRERECORDED_JOB_LIMITS,
   type PrerecordedJob,
   type PrerecordedKeyValuePair,
   type PythonJob,
+  type PythonProgram,
 } from '../recorded/schema.ts'
 import { formatJobCommandsForDisplay, toUniqueHdfsFileNames, truncateToLengthWithEllipsis } from './displayNames.ts'
 import type { StreamingJob } from './streamingJob.ts'
@@ -33,36 +36,60 @@ const TASK_DURATION_s = 3
 const MAX_OUTPUT_BLOCKS = 8
 const MAX_TITLE_LENGTH = 120
 
+/** A job that has run, with the input and output of its tasks. */
+export interface CapturedJob {
+  readonly job: StreamingJob
+  readonly recording: CapturedStreamingJobData
+}
+
 /** Returns a scenario document that replays the job. It has no key steps yet. Throws an `UnsavableJobError`. */
-export function createPrerecordedJobScenario(
+export const createPrerecordedJobScenario = (
   job: StreamingJob,
   recording: CapturedStreamingJobData,
   python?: PythonJob,
+): Record<string, unknown> => createPrerecordedChainScenario([{ job, recording }], { python })
+
+/** Like `createPrerecordedJobScenario`, for one or more jobs of which each has read the output of the previous job. */
+export function createPrerecordedChainScenario(
+  chain: readonly CapturedJob[],
+  { python, program, name }: { python?: PythonJob; program?: PythonProgram; name?: string } = {},
 ): Record<string, unknown> {
+  const [{ job, recording }, ...later] = chain as readonly [CapturedJob, ...CapturedJob[]]
   const names = toUniqueHdfsFileNames(namesOfItems(recording.files))
   const files = recording.files.map(({ name, content }, i) => ({
     name: names[i],
     text: textOf(content, `the input file ${name}`),
   }))
+  const laterJobs = later.map((next) => ({ split_bytes: splitSizeOf(next.recording), ...createRecordedJob(next) }))
   const recorded: PrerecordedJob = {
     ...(python && { python: { ...python, checksum: checksumOfPythonJob(python) } }),
-    ...createRecordedJob(job, recording),
+    ...(program && { program: { ...program, checksum: checksumOfPythonProgram(program) } }),
+    ...createRecordedJob({ job, recording }),
+    ...(later.length > 0 && { later_jobs: laterJobs }),
   }
   const splitBytes = splitSizeOf(recording)
-  const outputBytes = sizeOfPairs((job.reducers === 0 ? recording.maps : recording.reduces).flatMap((t) => t.output))
-  const mapBytes = maxOverItems(recording.maps, ({ length }) => length, 1)
-  const reduceBytes = maxOverItems(recording.reduces, ({ input }) => sizeOfPairs(input), 1)
-  const commands = (python ? [python.mapper.name, python.reducer?.name] : [recorded.mapper, recorded.reducer]).filter(
-    isNotUndefined,
+  const outputBytes = maxOverItems(chain, sizeOfOutput, 0)
+  const mapBytes = maxOverItems(
+    chain.flatMap(({ recording }) => recording.maps),
+    ({ length }) => length,
+    1,
   )
+  const reduceBytes = maxOverItems(
+    chain.flatMap(({ recording }) => recording.reduces),
+    ({ input }) => sizeOfPairs(input),
+    1,
+  )
+  const scripts = python ? [python.mapper.name, python.reducer?.name] : [recorded.mapper, recorded.reducer]
+  const subject = name ?? program?.file.name ?? scripts.filter(isNotUndefined).join(' | ')
+  const hasSource = (python ?? program) !== undefined
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'mapreduce',
     title: truncateToLengthWithEllipsis(
       MAX_TITLE_LENGTH,
-      `${python ? 'Python' : 'Recorded'} job: ${commands.join(' | ') || names.join(', ')}`,
+      `${hasSource ? 'Python' : 'Recorded'} job: ${subject || names.join(', ')}`,
     ),
-    summary: python
+    summary: hasSource
       ? 'Your Python job has run. Step through its recording, or crash a worker. The workers and all times are simulated.'
       : 'A recording of a Hadoop Streaming job. Each task replays the output of the real command, so no command runs. The workers and all times are simulated.',
     seed: 1,
@@ -71,7 +98,7 @@ export function createPrerecordedJobScenario(
     expect: [{ property: 'OutputIsRecordedOutput', outcome: 'holds' }],
     config: {
       ...(job.reducers > 0 && { reducers: job.reducers }),
-      combiner: recorded.combiner !== undefined,
+      combiner: [recorded, ...laterJobs].some(({ combiner }) => combiner !== undefined),
       split_bytes: splitBytes,
       // With a whole number of splits per block, no split starts in one block and ends in the next.
       block_bytes: splitBytes * Math.max(1, Math.ceil(outputBytes / MAX_OUTPUT_BLOCKS / splitBytes)),
@@ -92,7 +119,7 @@ export function createPrerecordedJobScenario(
   }
 }
 
-function createRecordedJob(job: StreamingJob, { maps, reduces }: CapturedStreamingJobData): PrerecordedJob {
+function createRecordedJob({ job, recording: { maps, reduces } }: CapturedJob): PrerecordedJob {
   const commands = formatJobCommandsForDisplay(job)
   const linesOf = (pairs: readonly StreamingKeyValuePair[], source: string) =>
     pairs.map(([key, value]) => textOf(key + job.outputSeparator + value, source))
@@ -103,7 +130,11 @@ function createRecordedJob(job: StreamingJob, { maps, reduces }: CapturedStreami
     maps: maps.map(({ input, output, partitions }, i) => {
       const source = `the output of map task ${i}`
       const data = {
-        output: pairsAsText(output, source),
+        // Without a separator, the runner has kept each output line whole.
+        output:
+          job.reducers === 0 && job.outputSeparator === ''
+            ? linesOf(output, source).map(splitAtFirstTab)
+            : pairsAsText(output, source),
         ...(commands.combiner !== undefined && { combined: partitions.map((pairs) => pairsAsText(pairs, source)) }),
         ...(job.reducers === 0 && { lines: linesOf(output, source) }),
       }
@@ -150,6 +181,9 @@ const keyFieldsAsText = ({ options, separator }: KeyFieldOptions) => ({
 
 const sizeOfPairs = (pairs: readonly StreamingKeyValuePair[]): number =>
   sumOverItems(pairs, ([key, value]) => key.length + value.length + 2)
+
+const sizeOfOutput = ({ job, recording }: CapturedJob): number =>
+  sizeOfPairs((job.reducers === 0 ? recording.maps : recording.reduces).flatMap(({ output }) => output))
 
 /** Returns the rate in MB/s at which `bytes` take `seconds`. A scenario's minimum rate is one byte per second. */
 const rateOf = (bytes: number, seconds: number): number => Math.max(1, Math.round(bytes / seconds)) / 1e6

@@ -63,7 +63,8 @@ export async function runStreamingJobInMemory(
     printedLines += output.length
     if (printedBytes > PRERECORDED_JOB_LIMITS.bytes || printedLines > PRERECORDED_JOB_LIMITS.records)
       throw new UnsavableJobError(WHY_JOB_IS_TOO_LARGE)
-    return output.map((line) => splitIntoKeyAndValue(line, role === 'mapper' ? job.mapOutput : job.reduceOutput))
+    const format = { mapper: job.mapOutput, combiner: job.combinerOutput, reducer: job.reduceOutput }[role]
+    return output.map((line) => splitIntoKeyAndValue(line, format ?? job.reduceOutput))
   }
   const toLines = (pairs: Pairs) => pairs.map((pair) => pair.join(job.reduceInputSeparator))
   const reducerOf = createPartitioner(job.partitioner, job.reducers)

@@ -47,6 +47,8 @@ export interface StreamingJob {
   readonly reduceInputSeparator: ByteString
   /** How the output lines of the reducer and the combiner are split into key and value. */
   readonly reduceOutput: KeyValueLineFormat
+  /** If given, it replaces `reduceOutput` for the combiner. Hadoop has no such setting. */
+  readonly combinerOutput?: KeyValueLineFormat
   /** Joins key and value in the output files, even if the value is empty. */
   readonly outputSeparator: ByteString
   /** The options of KeyFieldBasedPartitioner. If omitted, the whole key is hashed. */

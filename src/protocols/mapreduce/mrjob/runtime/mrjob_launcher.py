@@ -1,0 +1,57 @@
+"""Runs one task of an mrjob program, or describes the program: mrjob_launcher.py FILE ARGUMENT...
+
+`python FILE ARGUMENT...` does the same. The launcher adds two things: text from print() cannot get into the task's
+output, and the program need not call run().
+"""
+
+from __future__ import annotations
+
+import os
+import sys
+import types
+
+RUNTIME_FOLDER = os.path.dirname(os.path.abspath(__file__))
+sys.path.insert(0, RUNTIME_FOLDER)
+
+from mrjob import tasks
+from mrjob.errors import JobError
+from mrjob.job import MRJob
+
+
+def launch(path: str, arguments: list[str]) -> None:
+    # Our package stays first, so that an installed mrjob is never imported.
+    sys.path.insert(1, os.path.dirname(path))
+    sys.argv = [path, *arguments]
+    tasks.process = tasks.Process(sys.stdout.buffer)
+    sys.stdout = sys.stderr
+    program = sys.modules["__main__"] = types.ModuleType("__main__")
+    program.__file__ = path
+    with open(path, "rb") as source:
+        exec(compile(source.read(), path, "exec"), program.__dict__)
+    if not tasks.process.has_run_job:
+        find_job_class(program).run()
+
+
+def find_job_class(program: types.ModuleType) -> type[MRJob]:
+    classes = [value for value in vars(program).values() if isinstance(value, type) and issubclass(value, MRJob)]
+    jobs = [job for job in classes if job is not MRJob and not any(job in other.__bases__ for other in classes)]
+    if not jobs:
+        raise JobError("The program has no class that extends MRJob.")
+    if len(jobs) > 1:
+        names = ", ".join(job.__name__ for job in jobs)
+        raise JobError(f"The program has several jobs ({names}). Start one of them, as in {jobs[0].__name__}.run().")
+    return jobs[0]
+
+
+def print_error(kind: type[BaseException], error: BaseException, trace: types.TracebackType | None) -> None:
+    """Prints a traceback that has only the frames of the user's code."""
+    import traceback
+
+    report = traceback.TracebackException(kind, error, trace)
+    report.stack[:] = [frame for frame in report.stack if not frame.filename.startswith(RUNTIME_FOLDER)]
+    sys.stderr.write("".join(report.format(chain=False)).replace("mrjob.errors.", ""))
+
+
+if __name__ == "__main__":
+    sys.excepthook = print_error
+    launch(os.path.abspath(sys.argv[1]), sys.argv[2:])
