@@ -41,17 +41,16 @@ function copyInterpreter(): Plugin {
   }
 }
 
-/** Copies the `pyspark` package that the verb `spark` runs. */
-function copySparkPython(): Plugin {
-  const folder = 'src/protocols/spark/python/runtime'
+/** Copies the Python files of `folder`, which a verb runs, to the folder `name`. */
+function copyPython(name: string, folder: string): Plugin {
   return {
-    name: 'spark-python',
+    name,
     generateBundle() {
       for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
         if (path.endsWith('.py'))
           this.emitFile({
             type: 'asset',
-            fileName: `spark-python/${normalizePath(path)}`,
+            fileName: `${name}/${normalizePath(path)}`,
             source: readFileSync(`${folder}/${path}`),
           })
     },
@@ -68,7 +67,8 @@ export default defineConfig({
       libraryProtocolTypes: 'src/libraryProtocolTypes.ts',
     }),
     copyInterpreter(),
-    copySparkPython(),
+    copyPython('spark-python', 'src/protocols/spark/python/runtime'),
+    copyPython('mrjob-python', 'src/protocols/mapreduce/mrjob/runtime'),
   ],
   ssr: { noExternal: true },
   // The interpreter's loader for Node.js imports modules that a browser lacks. Its loader for browsers runs in both.

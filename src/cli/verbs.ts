@@ -127,6 +127,15 @@ export const CLI_SUBCOMMANDS: Readonly<Record<string, CliSubcommand | CliSubcomm
     ],
     runWithArguments: async (args) => (await import('./streaming/command.ts')).runStreamingCommand(args),
   },
+  mrjob: {
+    operand: 'FILE',
+    needsOperand: true,
+    description: [
+      'runs an mrjob program with this computer’s Python 3, and can record it for the app;',
+      'exits with status 1 if the job fails',
+    ],
+    runWithArguments: async (args) => (await import('./mrjob/mrjobCommand.ts')).runMrjobCommand(args),
+  },
   spark: {
     operand: 'FILE',
     needsOperand: true,

@@ -2,17 +2,15 @@ import { join, resolve } from 'node:path'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { SUPPORTED_HADOOP_PROPERTIES } from '../../protocols/mapreduce/streaming/hadoopProperties.ts'
 import { parseStreamingFlags, STREAMING_FLAGS } from '../../protocols/mapreduce/streaming/streamingFlags.ts'
-import type { StreamingJob } from '../../protocols/mapreduce/streaming/streamingJob.ts'
 import { type StreamingResult, StreamingTaskError } from '../../protocols/mapreduce/streaming/streamingResult.ts'
 import { cliCommandPrefix, getUserWorkingDirectory } from '../installation.ts'
 import { writeJsonLine, writeStdout } from '../output.ts'
 import { checkAppIsBuilt, serveAppWithScenario } from '../page.ts'
 import { withForwardSlashes } from '../platform.ts'
 import { throwIfInputIsInvalid } from '../portable/inputError.ts'
-import { CliProgressReporter } from '../progress.ts'
 import { describeFilesThatHadoopRefuses, formatHadoopCommandParts } from './hadoopCommand.ts'
 import { parseStreamingJob } from './parseStreamingJob.ts'
-import { runStreamingJob } from './runStreamingJob.ts'
+import { printWarnings, runWithProgress } from './runWithProgress.ts'
 import {
   checkScenarioPathIsWritable,
   JOB_CAPTURE_LIMITS_FOR_SCENARIO,
@@ -66,7 +64,8 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
 
   let result: StreamingResult
   try {
-    result = await runWithProgress(job, scenarioPath !== undefined || flags.has('--open'))
+    const isRecorded = scenarioPath !== undefined || flags.has('--open')
+    result = await runWithProgress(job, { record: isRecorded ? JOB_CAPTURE_LIMITS_FOR_SCENARIO : undefined })
   } catch (error) {
     if (!(error instanceof StreamingTaskError)) throw error
     console.error(error.message)
@@ -80,7 +79,8 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   const commandParts = formatHadoopCommandParts(job, jar, unshippedFiles)
   console.error(`The output is in the folder ${job.output}. To run the same job on a Hadoop cluster:\n`)
   console.error(`${commandParts.join(' \\\n  ')}\n`)
-  const scenario = recording && savePrerecordedJobScenario(job, recording, scenarioPath)
+  const scenario =
+    recording && savePrerecordedJobScenario(recording === 'tooLarge' ? recording : [{ job, recording }], scenarioPath)
   await writeJsonLine({
     status: 'succeeded',
     output: job.output,
@@ -96,23 +96,5 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   return 0
 }
 
-async function runWithProgress(job: StreamingJob, isRecorded: boolean): Promise<StreamingResult> {
-  const progress = new CliProgressReporter()
-  const percent = (fraction: number) => `${Math.floor(100 * fraction)}%`
-  try {
-    return await runStreamingJob(job, {
-      record: isRecorded ? JOB_CAPTURE_LIMITS_FOR_SCENARIO : undefined,
-      onFileWarnings: printWarnings,
-      onProgress: ({ map, reduce }) => progress.report(() => `map ${percent(map)} reduce ${percent(reduce)}`),
-    })
-  } finally {
-    progress.end()
-  }
-}
-
 const describeUnshippedFile = (path: string): string =>
   `On a cluster, the job needs -files ${path}. The command below includes this file.`
-
-function printWarnings(warnings: readonly string[]): void {
-  for (const warning of warnings) console.error(`Warning: ${warning}`)
-}

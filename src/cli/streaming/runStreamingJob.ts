@@ -61,7 +61,7 @@ export async function runStreamingJob(
   const files = listStreamingInputFiles(job.inputs, folder, isRecursive)
   const splitBytes = chooseSplitBytes(job, files)
   const splits = splitInputFiles(files, splitBytes)
-  const unshipped = findNeededButUnshippedFiles(job, folder)
+  const unshipped = options.shipsOnlyListedFiles ? [] : findNeededButUnshippedFiles(job, folder)
   const shipped = [...job.files, ...unshipped]
   options.onFileWarnings?.([
     ...(await findInputEncodingWarnings(files, folder)),
@@ -91,6 +91,7 @@ export async function runStreamingJob(
       report: new JobCountersAndWarnings(),
       recorder: new TaskInputOutputRecorder(options.record),
       signal,
+      missingFileAdvice: options.missingFileAdvice,
       mergeFactor: resources.mergeFactor,
       newTemporaryPath: workspace.newTemporaryPath,
       pause: () => nextTurn().then(() => signal.throwIfAborted()),

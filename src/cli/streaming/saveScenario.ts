@@ -4,15 +4,13 @@ import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import { withPrerecordedJobKeySteps } from '../../narration/mapreduce/recordedKeySteps.ts'
 import { PRERECORDED_JOB_LIMITS, prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import {
-  createPrerecordedJobScenario,
+  type CapturedJob,
+  createPrerecordedChainScenario,
   UnsavableJobError,
   WHY_JOB_IS_TOO_LARGE,
 } from '../../protocols/mapreduce/streaming/recordedScenario.ts'
 import type { StreamingJob } from '../../protocols/mapreduce/streaming/streamingJob.ts'
-import type {
-  CapturedStreamingJobData,
-  StreamingJobCaptureLimits,
-} from '../../protocols/mapreduce/streaming/streamingResult.ts'
+import type { StreamingJobCaptureLimits } from '../../protocols/mapreduce/streaming/streamingResult.ts'
 import { writeOutputFile } from '../output.ts'
 import { InputError } from '../portable/inputError.ts'
 
@@ -52,17 +50,17 @@ function isRecording(path: string): boolean {
 }
 
 /**
- * Returns the text of a scenario that replays a finished job, and writes it to `path` if a path is given. If the job
+ * Returns the text of a scenario that replays finished jobs, and writes it to `path` if a path is given. If the job
  * cannot be stored, prints the reason on standard error and returns undefined.
  */
 export function savePrerecordedJobScenario(
-  job: StreamingJob,
-  recording: CapturedStreamingJobData | 'tooLarge',
+  chain: readonly CapturedJob[] | 'tooLarge',
   path: string | undefined,
+  name?: string,
 ): string | undefined {
   try {
-    if (recording === 'tooLarge') throw new UnsavableJobError(WHY_JOB_IS_TOO_LARGE)
-    const text = formatScenario(withPrerecordedJobKeySteps(createPrerecordedJobScenario(job, recording)))
+    if (chain === 'tooLarge') throw new UnsavableJobError(WHY_JOB_IS_TOO_LARGE)
+    const text = formatScenario(withPrerecordedJobKeySteps(createPrerecordedChainScenario(chain, { name })))
     if (path !== undefined) writeOutputFile(path, text)
     return text
   } catch (error) {

@@ -7,9 +7,12 @@ import { sumOfField } from '../../protocols/collections.ts'
 import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { mapReduceScenarioFormat } from '../../protocols/mapreduce/format.ts'
 import { prerecordedOutputLines } from '../../protocols/mapreduce/recorded/replay.ts'
-import { type PrerecordedJob, prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
+import { type PrerecordedJob, prerecordedJobsOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import { UnsavableJobError, WHY_JOB_IS_TOO_LARGE } from '../../protocols/mapreduce/streaming/recordedScenario.ts'
 import { mapReduceMilestones } from './milestones.ts'
+
+/** The later jobs of a long chain are usually repetitions. */
+const MAX_JOBS_WITH_KEY_STEPS = 4
 
 const count = formatCountWithSeparators
 const totalLength = (lists: readonly (readonly unknown[])[]): number => sumOfField(lists, 'length')
@@ -36,15 +39,19 @@ export function withPrerecordedJobKeySteps(document: Record<string, unknown>): R
  * because that text could be mistaken for headline markup.
  */
 function createPrerecordedJobKeySteps(scenario: Scenario): ScenarioKeyStep[] {
-  const job = prerecordedJobOf(scenario.config as MapReduceConfig) as PrerecordedJob
+  const jobs = prerecordedJobsOf(scenario.config as MapReduceConfig)
+  const job = jobs[0] as PrerecordedJob
+  const isChain = jobs.length > 1
   const mapIndex = indexOfFirstNonEmpty(job.maps.map(({ output }) => output))
   const emitted = count(job.maps[mapIndex]?.output.length ?? 0, 'pair')
-  const files = prerecordedOutputLines(job)
+  const files = prerecordedOutputLines(jobs.at(-1) ?? job)
   return [
     {
       at: 'submit client>master',
       label: 'Input splits',
-      claim: `Your job has run, and the lab now shows it step by step. The input has *${count(job.maps.length, 'split')}*, and each split gets its own map task.`,
+      claim: isChain
+        ? `Your program has run as *a chain of ${jobs.length} jobs*, one for each of its steps. The input of job 1 has ${count(job.maps.length, 'split')}, and each split gets its own map task.`
+        : `Your job has run, and the lab now shows it step by step. The input has *${count(job.maps.length, 'split')}*, and each split gets its own map task.`,
       check: [{ path: 'status', equals: 'running' }],
     },
     atMilestone(
@@ -53,10 +60,11 @@ function createPrerecordedJobKeySteps(scenario: Scenario): ScenarioKeyStep[] {
       `Map task ${mapIndex} gives the lines of its split to your mapper, which *emits ${emitted}*. Each line that the mapper prints is one pair.`,
     ),
     ...(job.reduces.length > 0 ? shuffleAndReduceSteps(job, mapIndex) : []),
+    ...jobs.slice(1, MAX_JOBS_WITH_KEY_STEPS).flatMap((_, i) => laterJobSteps(jobs.slice(0, i + 2))),
     {
       at: 'end',
       label: 'Output',
-      claim: `The job has written *${count(totalLength(files), 'line')}* to ${count(files.length, 'output file')}, as your scripts produced them.`,
+      claim: `${isChain ? 'The last job' : 'The job'} has written *${count(totalLength(files), 'line')}* to ${count(files.length, 'output file')}, as your scripts produced them.`,
       check: [{ path: 'properties.OutputIsRecordedOutput', equals: 'holds' }],
       question: 'Does the output change if a worker crashes during the map phase?',
     },
@@ -96,6 +104,45 @@ function shuffleAndReduceSteps(job: PrerecordedJob, mapIndex: number): ScenarioK
       `Reducer ${reducer} gives its pairs to your reducer command, sorted by ${job.comparator ? 'the chosen key fields' : 'key'}. The command *prints ${count(lines.length, 'line')}*.`,
     ),
   ]
+}
+
+/** Returns the key steps of the last of `jobs`, which are the first jobs of a chain. */
+function laterJobSteps(jobs: readonly PrerecordedJob[]): ScenarioKeyStep[] {
+  const number = jobs.length
+  const [previous, job] = jobs.slice(-2) as [PrerecordedJob, PrerecordedJob]
+  const check = [{ path: `jobs[${number - 1}].status`, equals: 'running' }]
+  // Task numbers start at 0 in every job, so the earlier jobs have reached the same milestones.
+  const inThisJob = ({ id }: Milestone, tasks: 'maps' | 'reduces', task: number) =>
+    `${id} #${jobs.filter((each) => task < each[tasks].length).length}`
+  const mapIndex = indexOfFirstNonEmpty(job.maps.map(({ output }) => output))
+  const pairs = count(job.maps[mapIndex]?.output.length ?? 0, 'pair')
+  const reducer = indexOfFirstNonEmpty(job.reduces.map(({ input }) => input))
+  const steps: ScenarioKeyStep[] = [
+    {
+      at: mapReduceMilestones.chainedJobStarts(number).id,
+      label: `Job ${number}`,
+      claim: `Job ${number - 1} has written ${count(totalLength(prerecordedOutputLines(previous)), 'line')} to HDFS. *This output is the input of job ${number}*, because jobs share data only through files.`,
+      check,
+    },
+    {
+      at: inThisJob(mapReduceMilestones.mapperRan(mapIndex), 'maps', mapIndex),
+      label: `Map ${number}`,
+      claim:
+        job.mapper === undefined
+          ? `Job ${number} has no mapper of its own, so map task ${mapIndex} *passes on its ${pairs} unchanged*. Only the shuffle can group them by key.`
+          : `In job ${number}, map task ${mapIndex} gives the pairs of its split to your mapper, which *emits ${pairs}*.`,
+      check,
+    },
+  ]
+  const task = job.reduces[reducer]
+  if (task === undefined) return steps
+  const keys = new Set(task.input.map(([key]) => key.split('\t')[0])).size
+  return steps.concat({
+    at: inThisJob(mapReduceMilestones.reducerRan(reducer), 'reduces', reducer),
+    label: `Reduce ${number}`,
+    claim: `In job ${number}, reducer ${reducer} reads ${count(task.input.length, 'pair')} with ${count(keys, 'key')}, and your reducer *outputs ${count(task.output.length, 'line')}*.`,
+    check,
+  })
 }
 
 /** Returns a key step at a milestone of a task. Every run reaches this milestone, whichever worker runs the task. */

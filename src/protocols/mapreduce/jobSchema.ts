@@ -86,7 +86,7 @@ export const jobSchema = unionSchemaWithOptionSelector(
       JOB_LIMITS.chainedJobs,
     ),
     withDescription(
-      'A job that `clusterscope streaming --scenario` has recorded, or a Python job from the job editor. The simulation replays it and runs no command.',
+      'A job that the verb `streaming` or `mrjob` has recorded, or a Python job from the job editor. The simulation replays it and runs no command.',
       strictObjectSchema({ recorded: withDescription('The input and output of each task.', prerecordedJobSchema) }),
     ),
   ],

@@ -75,7 +75,7 @@ function timeBetween(first: MapReduceJob, last: MapReduceJob, { operations }: Wo
 
 function chainedJobs(cluster: MapReduceCluster, world: World<MapReduceState>) {
   const jobs = chainProgressOf(cluster)
-  return jobs.map(({ job, name, round, reducers, status, record }) => {
+  return jobs.map(({ job, name, round, reducers, outputFiles, status, record }) => {
     const { read, written } = record === undefined ? { read: 0, written: 0 } : hdfsBytesReadAndWrittenByJob(record)
     return {
       job,
@@ -83,7 +83,7 @@ function chainedJobs(cluster: MapReduceCluster, world: World<MapReduceState>) {
       round: round ?? null,
       status,
       input_files: inputFileNames(cluster.client, job),
-      output_files: outputFileNames(reducers, { job, jobCount: jobs.length }),
+      output_files: outputFileNames(outputFiles ?? reducers, { job, jobCount: jobs.length }),
       hdfs_read_bytes: read,
       hdfs_written_bytes: written,
       counters: hadoopJobCounters(record ?? null),

@@ -273,6 +273,8 @@ export interface MapTaskReport {
   readonly combineOutputRecords: number
   /** The size of each partition, so that reducers can skip empty partitions. */
   readonly partitions: readonly Omit<MapOutputPartition, 'data'>[]
+  /** The size of the output file. Reported only by a job without reducers in a chain. */
+  readonly writtenBytes?: number
 }
 
 export interface ReduceTaskReport {

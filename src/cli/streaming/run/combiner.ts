@@ -24,7 +24,10 @@ export async function runCombinerOnMapOutput(
   try {
     for (const [reducer, runsOfReducer] of [...runs].sort(([a], [b]) => a - b)) {
       // Like Hadoop, split the combiner's lines into key and value with the reducer's separator, not the mapper's.
-      const onLine = createKeyValueLineSplitter(context.job.reduceOutput, writeCombinedPairs(context, writer))
+      const onLine = createKeyValueLineSplitter(
+        context.job.combinerOutput ?? context.job.reduceOutput,
+        writeCombinedPairs(context, writer),
+      )
       await withSortedRunMerger(runsOfReducer, context, (merger) => {
         const input = readMergedLines(merger, ({ lines }) => {
           counters.COMBINE_INPUT_RECORDS += lines

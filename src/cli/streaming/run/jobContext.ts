@@ -10,6 +10,7 @@ export interface StreamingJobContext extends SortedRunMergeContext {
   readonly job: StreamingJob
   /** The folder against which the user's relative paths are resolved. */
   readonly folder: string
+  readonly missingFileAdvice?: string
   readonly mapTasks: number
   readonly workspace: StreamingWorkspace
   readonly output: StreamingOutputFolder

@@ -19,6 +19,8 @@ const MAX_ERROR_LINE_BYTES = 500
 const STATUS_NOT_FOUND = 127
 const SHELL_OPERATORS: readonly string[] = ['|', '||', '&&', ';', '<', '>', '>>']
 const MISSING_FILE_MESSAGE = /No such file|No module named|Cannot find module|can(no|')t open/i
+const MISSING_FILE_ADVICE =
+  'Each task runs in its own directory. If the program needs one of your files, add -file with the name of that file.'
 
 /** Runs one of the job's commands for a task, and throws a StreamingTaskError if the command fails. */
 export async function runTaskCommand(
@@ -62,7 +64,12 @@ export async function runTaskCommand(
       const cause = isWindows() ? undefined : explainScriptFailure(launch.argv[0], folder, searchPath)
       const hasStarted = cause === undefined && outcome.status !== STATUS_NOT_FOUND
       const python2 = explainPython2(command, folder, hasStarted ? errorLines.join('\n') : undefined)
-      throw failure(problem.event, cause, python2, (cause ?? python2) ? undefined : explainCommand(args, errorLines))
+      throw failure(
+        problem.event,
+        cause,
+        python2,
+        (cause ?? python2) ? undefined : explainCommand(args, errorLines, context.missingFileAdvice),
+      )
     })
   } catch (error) {
     throw error instanceof LineTooLongError ? failure(`was stopped, because ${error.message}`) : error
@@ -152,11 +159,15 @@ function explainPython2(command: StreamingCommand, folder: string, errorOutput?:
     .find(isNotUndefined)
 }
 
-function explainCommand(args: readonly string[], errorLines: readonly string[]): string | undefined {
+function explainCommand(
+  args: readonly string[],
+  errorLines: readonly string[],
+  missingFileAdvice = MISSING_FILE_ADVICE,
+): string | undefined {
   const operator = args.find((argument) => SHELL_OPERATORS.includes(argument))
   if (operator !== undefined) {
     return `Hadoop starts no shell, so "${operator}" was passed to the program as an argument. Put the command in a script, or use bash -c '…'.`
   }
   if (!errorLines.some((line) => MISSING_FILE_MESSAGE.test(line))) return undefined
-  return 'Each task runs in its own directory. If the program needs one of your files, add -file with the name of that file.'
+  return missingFileAdvice
 }

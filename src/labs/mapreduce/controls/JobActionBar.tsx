@@ -63,7 +63,11 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
         ? faultControls
         : hasJob && (
             <>
-              {recorded && !recorded.python ? <PrerecordedJobCommandsPopup job={recorded} /> : inputControl}
+              {recorded && !(recorded.python ?? recorded.program) ? (
+                <PrerecordedJobCommandsPopup job={recorded} />
+              ) : (
+                inputControl
+              )}
               <FollowWordMenu />
             </>
           )}

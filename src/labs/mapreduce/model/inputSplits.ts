@@ -8,8 +8,8 @@ import { getOrCompute } from '../../../protocols/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
+import { mapReduceSettingsOf } from '../../../protocols/mapreduce/settings.ts'
 import type { InputSplit, JobInputFile, MapReduceJob, MapReduceState } from '../../../protocols/mapreduce/state.ts'
-import { configuredSplitBytes } from '../jobSizes.ts'
 import { chainPositionOfDisplayedJob } from './displayedJob.ts'
 
 /** The part of a file that one map task reads, and where it is currently stored. */
@@ -42,11 +42,12 @@ type InputSplitRange = Pick<InputSplit, 'file' | 'offset' | 'length'>
 
 /**
  * Returns the splits that a job will create. Each file is divided into parts of `split_bytes`, which defaults to the
- * block size.
+ * block size. `job` is the position in a chain.
  */
-export function planInputSplits(input: readonly JobInputFile[], config: MapReduceConfig): InputSplitRange[] {
+export function planInputSplits(input: readonly JobInputFile[], config: MapReduceConfig, job = 1): InputSplitRange[] {
+  const { splitBytes } = mapReduceSettingsOf(config, undefined, job)
   return input.flatMap(({ name, data }) =>
-    inputSplitRanges(data.length, configuredSplitBytes(config)).map((range) => ({ file: name, ...range })),
+    inputSplitRanges(data.length, splitBytes).map((range) => ({ file: name, ...range })),
   )
 }
 
@@ -59,7 +60,9 @@ export function buildSplitViewModels(
   withText: boolean,
 ): InputSplitViewModel[] {
   const ranges: readonly InputSplitRange[] =
-    job !== null && job.maps.length > 0 ? job.maps.map((task) => task.split) : planInputSplits(input, config)
+    job !== null && job.maps.length > 0
+      ? job.maps.map((task) => task.split)
+      : planInputSplits(input, config, chainPositionOfDisplayedJob(world))
   const workersByBlock = findWorkersOfBlocks(world)
   const dataOf = new Map(input.map(({ name, data }) => [name, data]))
   return ranges.map(({ file, offset, length }, index) => {

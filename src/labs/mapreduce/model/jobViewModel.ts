@@ -12,7 +12,12 @@ import {
   type MapReduceJob,
   type MapReduceState,
 } from '../../../protocols/mapreduce/state.ts'
-import { findJobOnMaster, inputOfDisplayedJob, optionsOfDisplayedJob } from './displayedJob.ts'
+import {
+  chainPositionOfDisplayedJob,
+  findJobOnMaster,
+  inputOfDisplayedJob,
+  optionsOfDisplayedJob,
+} from './displayedJob.ts'
 import { findInputWritePipelines, type InputWritePipeline } from './inputPipelines.ts'
 import { buildSplitViewModels, type InputSplitViewModel, planInputSplits } from './inputSplits.ts'
 import { buildMapTaskViewModels, type MapTaskViewModel } from './mapTasks.ts'
@@ -93,5 +98,8 @@ export function countJobTasks(
   const job = findJobOnMaster(world)
   if (job !== null && job.maps.length > 0) return { maps: job.maps.length, reducers: job.reduces.length }
   const reducers = config.input === undefined ? 0 : optionsOfDisplayedJob(world, config).reducers
-  return { maps: planInputSplits(inputOfDisplayedJob(world), config).length, reducers }
+  return {
+    maps: planInputSplits(inputOfDisplayedJob(world), config, chainPositionOfDisplayedJob(world)).length,
+    reducers,
+  }
 }

@@ -1,9 +1,10 @@
 import { ascending } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobsOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import type { KeyValuePair, MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { countPairsPerKeyInPrerecordedJob } from '../recorded/recordedKeys.ts'
+import { chainPositionOfDisplayedJob } from './displayedJob.ts'
 import { countJobTasks } from './jobViewModel.ts'
 import { buildOutputFileViewModels } from './outputFiles.ts'
 
@@ -13,7 +14,7 @@ export function outputPairsSortedByCount(
   config: MapReduceConfig,
 ): readonly KeyValuePair[] {
   // The reducer of a prerecorded Hadoop Streaming job may print any text, so list the keys of the map output instead.
-  const recorded = prerecordedJobOf(config)
+  const recorded = prerecordedJobsOf(config)[chainPositionOfDisplayedJob(world) - 1]
   if (recorded !== undefined) return countPairsPerKeyInPrerecordedJob(recorded)
   const { reducers } = countJobTasks(world, config)
   const outputs = buildOutputFileViewModels(world, Array(reducers).fill(false), true)

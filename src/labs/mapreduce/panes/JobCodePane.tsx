@@ -1,4 +1,4 @@
-import { pythonJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { pythonJobOf, pythonProgramOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
@@ -24,7 +24,11 @@ export function JobCodePane() {
   const end = isInKeySteps && last ? last.notes.findIndex(({ line }) => FUNCTION_LINES.includes(line)) : -1
   const done = last && end >= 0 ? { node: last.node, notes: last.notes.slice(0, end + 1) } : last
   const pseudocode = <PseudocodeListing lastStep={done} listing={opened.listing} toneOf={toneOf} />
-  const python = pythonJobOf(opened.scenario.config)
+  const { config } = opened.scenario
+  const program = pythonProgramOf(config)
+  const python = program
+    ? { mapper: program.file, combiner: program.file, reducer: program.file, helpers: program.helpers }
+    : pythonJobOf(config)
   return python === undefined ? (
     pseudocode
   ) : (

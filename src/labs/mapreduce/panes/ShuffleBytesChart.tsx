@@ -1,6 +1,5 @@
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { findJobOnMaster, optionsOfDisplayedJob } from '../model/displayedJob.ts'
@@ -18,13 +17,12 @@ export function ShuffleBytesChart({ opened }: { opened: MapReduceRun }) {
   const world = opened.frame
   const { config } = opened.scenario
   const job = findJobOnMaster(world)
-  const { combiner, own } = optionsOfDisplayedJob(world, config)
+  const { combiner, own, recorded } = optionsOfDisplayedJob(world, config)
   const bytes = measureCombinerEffectOnShuffle(world, job, combiner)
   const canCombine = own === undefined || own.combine !== undefined
   const { canEdit } = usePermissions()
-  const recorded = prerecordedJobOf(config)
   // If a prerecorded job ran without a combiner, its size with a combiner is unknown, so there is nothing to compare.
-  if (recorded !== undefined && !config.combiner)
+  if (recorded !== undefined && !combiner)
     return (
       <p className={styles.note}>
         <span>

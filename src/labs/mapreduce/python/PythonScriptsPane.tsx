@@ -1,5 +1,6 @@
 import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
 import type { Step } from '../../../engine/record/step.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { filesOfPythonJob, type PythonJob } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { NodeChip, type NodeChipStyleGetter } from '../../../ui/narration/NodeChip.tsx'
@@ -8,7 +9,8 @@ import styles from './PythonScriptsPane.module.css'
 const VIEWS = { scripts: 'Your scripts', pseudocode: 'Pseudocode' } as const
 
 interface PythonScriptsPaneProps {
-  readonly job: PythonJob
+  /** One file can have several roles. */
+  readonly job: Pick<PythonJob, 'mapper' | 'combiner' | 'reducer' | 'helpers'>
   readonly lastStep: Step | undefined
   readonly toneOf: NodeChipStyleGetter
   readonly pseudocode: ReactNode
@@ -34,7 +36,7 @@ export function PythonScriptsPane({ job, lastStep, toneOf, pseudocode }: PythonS
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the scripts
         <section ref={list} className={styles.scripts} aria-label={VIEWS.scripts} tabIndex={0}>
-          {filesOfPythonJob(job)
+          {distinctItems(filesOfPythonJob(job))
             .filter(({ name }) => name.endsWith('.py'))
             .map((file) => (
               <figure key={file.name} aria-current={file === running || undefined}>

@@ -5,8 +5,8 @@ import { Popup } from '../../../ui/menus/Popup.tsx'
 import styles from './PrerecordedJobCommandsPopup.module.css'
 
 /** Says why the controls cannot change the input and the settings of a prerecorded job. */
-export const explainWhyRecordedJobIsFixed = ({ python }: PrerecordedJob): string =>
-  python
+export const explainWhyRecordedJobIsFixed = ({ python, program }: PrerecordedJob): string =>
+  (python ?? program)
     ? 'This run replays your Python job. To change its input, mappers, reducers, partitioner or combiner, click “Edit the job” and run it again.'
     : 'A recorded job cannot run its commands again, so its input, mappers, reducers, partitioner and combiner are fixed.'
 
@@ -15,6 +15,26 @@ export const explainWhyRecordedJobIsFixed = ({ python }: PrerecordedJob): string
  * prerecorded job cannot be edited.
  */
 export function PrerecordedJobCommandsPopup({ job }: { job: PrerecordedJob }) {
+  const jobs = [job, ...(job.later_jobs ?? [])]
+  return (
+    <Popup trigger={<Button>Show the commands</Button>} aria-label="Commands of the recorded job">
+      <div className={styles.commands}>
+        {jobs.map((each, i) => (
+          <Fragment key={i}>
+            {jobs.length > 1 && <b>Job {i + 1}</b>}
+            <JobCommands job={each} />
+          </Fragment>
+        ))}
+        <p>This page replays the recorded output of these commands. It never runs them.</p>
+        <p>
+          To change the input or the job, run <code>clusterscope</code> again.
+        </p>
+      </div>
+    </Popup>
+  )
+}
+
+function JobCommands({ job }: { job: PrerecordedJob }) {
   const { mapper, combiner, reducer, partitioner, comparator, reduces } = job
   const rows: readonly (readonly [name: string, code: string | undefined, fallback: string])[] = [
     ['Mapper', mapper, 'None: the input lines are the pairs'],
@@ -28,21 +48,13 @@ export function PrerecordedJobCommandsPopup({ job }: { job: PrerecordedJob }) {
         ] as const)),
   ]
   return (
-    <Popup trigger={<Button>Show the commands</Button>} aria-label="Commands of the recorded job">
-      <div className={styles.commands}>
-        <dl>
-          {rows.map(([name, code, fallback]) => (
-            <Fragment key={name}>
-              <dt>{name}</dt>
-              <dd>{code === undefined ? fallback : <code>{code}</code>}</dd>
-            </Fragment>
-          ))}
-        </dl>
-        <p>This page replays the recorded output of these commands. It never runs them.</p>
-        <p>
-          To change the input or the job, run <code>clusterscope streaming</code> again.
-        </p>
-      </div>
-    </Popup>
+    <dl>
+      {rows.map(([name, code, fallback]) => (
+        <Fragment key={name}>
+          <dt>{name}</dt>
+          <dd>{code === undefined ? fallback : <code>{code}</code>}</dd>
+        </Fragment>
+      ))}
+    </dl>
   )
 }

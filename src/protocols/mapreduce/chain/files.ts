@@ -21,6 +21,6 @@ export function hdfsBytesReadAndWrittenByJob({ maps, reduces }: MapReduceJob): {
 } {
   return {
     read: sumOverItems(maps, ({ split, report }) => (report === null ? 0 : split.length)),
-    written: sumOverItems(reduces, ({ winner }) => winner?.report.writtenBytes ?? 0),
+    written: sumOverItems([...maps, ...reduces.map(({ winner }) => winner)], (task) => task?.report?.writtenBytes ?? 0),
   }
 }

@@ -4,6 +4,8 @@ import { createArray } from '../../../engine/text/collections.ts'
 import { sumOverItems } from '../../collections.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../config.ts'
 import { JOB_LIMITS } from '../jobSchema.ts'
+import { prerecordedOutputFileContents, prerecordedOutputLines } from '../recorded/replay.ts'
+import { prerecordedJobsOf } from '../recorded/schema.ts'
 import { type ChainLimitFailure, formatChainLimit } from '../text/failures.ts'
 import { plannedJobsOf } from './jobs.ts'
 
@@ -38,8 +40,8 @@ export function findExceededChainLimit(
 }
 
 /**
- * Checks the limits of a chain as far as they are known before it runs. The size of a later job's input is not known
- * yet, so the master checks it when that job starts.
+ * Checks the limits of a chain as far as they are known before it runs. Unless the chain is prerecorded, the size
+ * of a later job's input is not known yet, so the master checks it when that job starts.
  */
 export function validateJobChainLimits(config: MapReduceConfig, inputSizes: readonly number[]): ValidationError[] {
   const jobs = plannedJobsOf(config)
@@ -51,8 +53,11 @@ export function validateJobChainLimits(config: MapReduceConfig, inputSizes: read
     ]
   }
   const { block_bytes: blockBytes, split_bytes: splitBytes = blockBytes } = config
+  const recordedSizes = prerecordedJobsOf(config).map((job) =>
+    prerecordedOutputLines(job).map((_, task) => prerecordedOutputFileContents(job, task).length),
+  )
   for (const [i, { reducers, splitBytes: ownSplitBytes }] of jobs.entries()) {
-    const sizes = i === 0 ? inputSizes : createArray(jobs[i - 1]?.reducers ?? 0, () => 0)
+    const sizes = i === 0 ? inputSizes : (recordedSizes[i - 1] ?? createArray(jobs[i - 1]?.reducers ?? 0, () => 0))
     const exceeded = findExceededChainLimit(sizes, {
       jobCount,
       reducers,

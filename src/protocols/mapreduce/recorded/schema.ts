@@ -168,7 +168,12 @@ export function pythonProgramOf(config: { readonly job?: unknown }): PythonProgr
 }
 
 /** Returns the scripts of a Python job, followed by its helper files. */
-export const filesOfPythonJob = ({ mapper, combiner, reducer, helpers }: PythonJob): PythonJobFile[] =>
+export const filesOfPythonJob = ({
+  mapper,
+  combiner,
+  reducer,
+  helpers,
+}: Pick<PythonJob, 'mapper' | 'combiner' | 'reducer' | 'helpers'>): PythonJobFile[] =>
   [mapper, combiner, reducer, ...helpers].filter((file) => file !== undefined)
 
 /** Returns the source of the scenario's job, or undefined if the job is not a Python job. */

@@ -122,7 +122,12 @@ function mapFirstLines({ split, read }: MapAttempt, shape: JobProcessingOptions)
  * Combines, partitions and sorts the pairs, and writes them to the local disk (step 4 in figure 1 of the MapReduce
  * paper).
  */
-export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx: MapReduceContext): void {
+export function finishMapAttempt(
+  w: MapReduceWorkerState,
+  a: MapAttempt,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
   const records = readRecordsOfSplit(a.split, contentsOfFileData(a.read.data), settings.shape.map)
   const { recorded, own, combiner, reducers } = settings.shape
   const done = catchUserFunctionError(() =>
@@ -135,7 +140,7 @@ export function finishMapAttempt(a: MapAttempt, settings: MapReduceSettings, ctx
   a.output = output
   a.report = report
   if (recorded?.reduces.length === 0) {
-    startWritingMapOutputFile(recorded, a, settings, ctx)
+    startWritingMapOutputFile(recorded, w, a, settings, ctx)
     return continueWritingMapOutputFile(a, ctx)
   }
   a.phase = 'done'

@@ -264,7 +264,7 @@ export function sortAndReduce(
   ctx: MapReduceContext,
 ): void {
   a.timer = null
-  if (settings.shape.recorded) return replayReducer(settings.shape.recorded, a, settings, ctx)
+  if (settings.shape.recorded) return replayReducer(settings.shape.recorded, w, a, settings, ctx)
   const done = catchUserFunctionError(() => enforceReduceOutputSizeLimit(reducePieces(a, settings), settings))
   if (done instanceof UserFunctionError) return failReduce(a, done.failure, ctx)
   const { groups, output, outputOfGroups, report } = done

@@ -263,7 +263,7 @@ function onWorkDone(
   ctx: MapReduceContext,
 ): void {
   const map = getOwnPropertyValue(w.maps, id)
-  if (map !== undefined) return finishMapAttempt(map, settings, ctx)
+  if (map !== undefined) return finishMapAttempt(w, map, settings, ctx)
   withReduceAttempt(w, id, (a) => {
     sortAndReduce(w, a, settings, ctx)
     endReduceAttemptIfWriteEnded(a, ctx)

@@ -10,6 +10,10 @@ export interface StreamingRunOptions {
   readonly record?: StreamingJobCaptureLimits
   /** The base folder for relative paths. By default, it is the folder in which the user typed the command. */
   readonly folder?: string
+  /** By default, the tasks also get the local files that their commands name. */
+  readonly shipsOnlyListedFiles?: boolean
+  /** Replaces the advice to use `-file`, which follows a task's error about a missing file. */
+  readonly missingFileAdvice?: string
   /** These settings change the speed and the memory use, but never the output. */
   readonly resources?: Partial<StreamingJobResourceLimits>
 }
