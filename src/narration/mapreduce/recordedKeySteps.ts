@@ -110,10 +110,12 @@ function shuffleAndReduceSteps(job: PrerecordedJob, mapIndex: number): ScenarioK
 function laterJobSteps(jobs: readonly PrerecordedJob[]): ScenarioKeyStep[] {
   const number = jobs.length
   const [previous, job] = jobs.slice(-2) as [PrerecordedJob, PrerecordedJob]
-  const check = [{ path: `jobs[${number - 1}].status`, equals: 'running' }]
+  const check = [{ path: 'status', equals: 'running' }]
   // Task numbers start at 0 in every job, so the earlier jobs have reached the same milestones.
-  const inThisJob = ({ id }: Milestone, tasks: 'maps' | 'reduces', task: number) =>
-    `${id} #${jobs.filter((each) => task < each[tasks].length).length}`
+  const inThisJob = ({ id }: Milestone, tasks: 'maps' | 'reduces', task: number) => {
+    const occurrence = jobs.filter((each) => task < each[tasks].length).length
+    return occurrence === 1 ? id : `${id} #${occurrence}`
+  }
   const mapIndex = indexOfFirstNonEmpty(job.maps.map(({ output }) => output))
   const pairs = count(job.maps[mapIndex]?.output.length ?? 0, 'pair')
   const reducer = indexOfFirstNonEmpty(job.reduces.map(({ input }) => input))

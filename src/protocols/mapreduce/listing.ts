@@ -199,5 +199,11 @@ export const PRERECORDED_JOB_PSEUDOCODE = listingWith(RECORDED_JOB_LINES)
 /** The pseudocode for a prerecorded job without reducers. */
 export const MAP_ONLY_JOB_PSEUDOCODE = listingWith({ ...RECORDED_JOB_LINES, 'map.write': 'write the output to HDFS' })
 
+/** The pseudocode for a prerecorded chain in which only some jobs have reducers. */
+export const MIXED_CHAIN_PSEUDOCODE = listingWith({
+  ...RECORDED_JOB_LINES,
+  'map.write': 'write to disk (no reducers: to HDFS)',
+})
+
 /** The pseudocode for scenarios without a job. */
 export const HDFS_PSEUDOCODE: readonly PseudocodeProcedure[] = [...HDFS, ...APPEND, ...MAINTENANCE, ...BALANCE]

@@ -31,6 +31,7 @@ import {
   HDFS_PSEUDOCODE,
   MAP_ONLY_JOB_PSEUDOCODE,
   MAPREDUCE_PSEUDOCODE,
+  MIXED_CHAIN_PSEUDOCODE,
   PRERECORDED_JOB_PSEUDOCODE,
   USER_JOB_PSEUDOCODE,
 } from './listing.ts'
@@ -106,9 +107,10 @@ export const mapReduceProtocol: MapReduceProtocol = {
   listing: ({ config }) => {
     const { input, job } = config as MapReduceConfig
     if (input === undefined) return HDFS_PSEUDOCODE
-    const recorded = prerecordedJobsOf({ job })
-    if (recorded.length > 0)
-      return recorded.some(({ reduces }) => reduces.length > 0) ? PRERECORDED_JOB_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
+    const hasReducers = prerecordedJobsOf({ job }).map(({ reduces }) => reduces.length > 0)
+    if (hasReducers.includes(false))
+      return hasReducers.includes(true) ? MIXED_CHAIN_PSEUDOCODE : MAP_ONLY_JOB_PSEUDOCODE
+    if (hasReducers.length > 0) return PRERECORDED_JOB_PSEUDOCODE
     return job === 'wordcount' ? MAPREDUCE_PSEUDOCODE : USER_JOB_PSEUDOCODE
   },
   behavior: (scenario) => {

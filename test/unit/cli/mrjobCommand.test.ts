@@ -5,6 +5,7 @@ import { join, resolve } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { beforeEach, describe, expect, inject, test } from 'vitest'
 import { encodeUtf8 } from '../../../src/engine/input/utf8.ts'
+import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
 import { mapReduceClusterOf, readOutputFile } from '../../../src/protocols/mapreduce/cluster.ts'
@@ -148,7 +149,10 @@ describe('a recorded mrjob program', () => {
     const scenario = read(document)
     expect(replayedOutput(document)).toBe(output)
     expect(untrueKeySteps(narratedMapReduceProtocol, scenario)).toEqual([])
-    expect(record(scenario).steps.map(narrationOf).join('\n')).not.toMatch(/undefined|NaN|\[object/)
+    const recording = record(scenario)
+    expect(recording.steps.map(narrationOf).join('\n')).not.toMatch(/undefined|NaN|\[object|""/)
+    const steps = findStepNumbersOfKeySteps(recording, scenario.beats, true)
+    expect(steps).toEqual(steps.toSorted((a, b) => a - b))
     const { jobs } = resultOf(scenario)
     expect(jobs.at(-1).hdfs_written_bytes).toBe(output.length)
     for (const { node, started_us } of jobs.flatMap(({ attempts }) => [attempts[0], attempts.at(-1)])) {

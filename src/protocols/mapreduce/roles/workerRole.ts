@@ -290,8 +290,8 @@ function updateOutputWrite(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const map = getOwnPropertyValue(w.maps, event.writer)
-  if (map?.write !== undefined && map.phase === 'writing') {
+  const map = getOwnPropertyValue(w.maps, attemptIdFromHdfsClientId(event.writer))
+  if (map?.write?.writer === event.writer && map.phase === 'writing') {
     handleFileWriteEvent(map.write, event, settings, ctx)
     return continueWritingMapOutputFile(map, ctx)
   }

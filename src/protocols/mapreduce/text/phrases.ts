@@ -7,8 +7,8 @@ import type { KeyValuePair, MapOutputPartition } from '../state.ts'
 /** The maximum number of pairs that a message label or a sentence lists. */
 const MAX_SHOWN_PAIRS = 3
 
-/** Returns the quotation mark that the page writes around a key. A tuple such as `["rose",2]` has none. */
-const quotationMarkForKey = (key: string): string => (/^\[["\d-].*\]$/s.test(key) ? '' : '"')
+/** Returns the quotation mark that the page writes around a key. A tuple or a key in quotes gets none. */
+const quotationMarkForKey = (key: string): string => (/^(\[["\d-].*\]|".*"|'.*')$/s.test(key) ? '' : '"')
 
 /** Formats a key for display: `"rose"` or `["rose",2]`. To display a shortened form of the key, pass it as `shown`. */
 export const formatQuotedKey = (key: string, shown = key): string =>

@@ -29,6 +29,8 @@ class JobArgumentParser(argparse.ArgumentParser):
         add("--step-num", type=int, default=0, help=argparse.SUPPRESS)
         for role in ROLES:
             add(f"--{role}", dest="_role", action="store_const", const=role, help=argparse.SUPPRESS)
+        # These values must exist even if the job replaces their options.
+        self.set_defaults(**{action.dest: action.default for action in self._actions if action.dest.startswith("_")})
 
     def error(self, message: str) -> None:
         raise JobError(f"Invalid arguments: {message}.")
