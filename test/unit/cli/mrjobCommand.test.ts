@@ -82,6 +82,17 @@ describe('the verb mrjob', () => {
     expect(mrjob(job, ['job.py'], '{"a": 1, "b": 2}\n{"a": 1, "b": 3}\n').stdout).toBe('"tuple"\t5\n')
   })
 
+  test('keeps the order of a comparator from JOBCONF through a combiner', () => {
+    const job = jobWith(
+      'JOBCONF = {"mapred.output.key.comparator.class": "KeyFieldBasedComparator", "mapred.text.key.comparator.options": "-nr"}',
+      'def mapper(self, _, line): yield int(line), 1',
+      SUM,
+      'combiner = reducer = add',
+    )
+    const run = mrjob({ ...job, a: '9\n10\n2\n', b: '2\n10\n' }, ['job.py', 'a', 'b'])
+    expect(run).toMatchObject({ stdout: '10\t2\n9\t1\n2\t2\n', stderr: '' })
+  })
+
   test('leaves the option --scenario to a job that declares it', () => {
     const job = jobWith(
       'def configure_args(self): self.add_passthru_arg("--scenario")',

@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator
 from itertools import groupby
 from operator import itemgetter
 
+from mrjob.compat import jobconf_from_env
 from mrjob.errors import JobError
 from mrjob.protocol import _ValueProtocol
 from mrjob.step import MRStep
@@ -71,7 +72,10 @@ def run_task(job: MRJob, steps: list[MRStep], number: int, role: str, output: Bi
             call(functions[role], key, (value for _, value in group))
     call(functions.get(f"{role}_final"))
     # mrjob sorts the combiner's output again before the reducer reads it. Hadoop's shuffle only merges it.
-    output.writelines(sorted(combined, key=lambda line: line[:-1] if sorts_values else line.partition(b"\t")[0]))
+    # Sorting by bytes would destroy the order of the job's own comparator.
+    if jobconf_from_env("mapreduce.job.output.key.comparator.class") is None:
+        combined.sort(key=lambda line: line[:-1] if sorts_values else line.partition(b"\t")[0])
+    output.writelines(combined)
 
 
 def pass_on(key: object, value: object) -> Iterator[tuple[object, object]]:
