@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
+import { HOMEWORK_JOBS } from '../support/homeworkJobs.ts'
 import { STREAMING_COURSE_JOBS } from '../support/streamingCourseJobs.ts'
 import { job, jobActions, jobEditor, pythonJob } from './locators/mapreduce.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -78,6 +79,7 @@ test('dropped scripts and input files run at once, and a corrected script runs a
 
   await drop(jobEditor.code(page, 'mapper'), { 'reducer.py': JOIN.scripts['reducer.py'] })
   await expect(jobEditor.code(page, 'reducer')).not.toContainText('print "x"')
+  await job.moreReducers(jobEditor.dialog(page)).click()
   await pythonJob.optionsToggle(page).click()
   await pythonJob.options(page).fill(`-D stream.num.map.output.key.fields=2 \\
     -D mapreduce.partition.keypartitioner.options=-k1,1 -partitioner KeyFieldBasedPartitioner`)
@@ -85,6 +87,16 @@ test('dropped scripts and input files run at once, and a corrected script runs a
   await expect(jobEditor.dialog(page)).toBeHidden(UNTIL_PYTHON_HAS_RUN)
   await expect(job.split(page, 0)).toContainText('orders.csv')
   await expectOutputLines(page, JOIN.expected)
+})
+
+test('a dropped mrjob program waits for its arguments, and then runs', async ({ page }) => {
+  await open(page, '#/chord/chord-lookup-37')
+  await drop(page.locator('body'), HOMEWORK_JOBS.mrjobArguments)
+  await pythonJob.programArguments(page).fill('--least 2 --skip skip.txt')
+  await expectNoViolations(page)
+  await pythonJob.runProgram(page).click()
+  await expect(jobEditor.dialog(page)).toBeHidden(UNTIL_PYTHON_HAS_RUN)
+  await expectOutputLines(page, ['ash,3', 'fir,2'])
 })
 
 for (const program of ['print(sc.range(10).sum())', 'print(spark.sparkContext.parallelize([1]).count())'])

@@ -5,23 +5,28 @@ import { findPython } from '../../src/cli/findPython.ts'
 import type { PythonSession } from '../../src/sandbox/python/pythonSession.ts'
 
 const SERVER = `
-import json, sys, tempfile, types
-modules = {}
-for line in sys.stdin:
-    request = json.loads(line)
-    for path, text in request.get("files", {}).items():
-        module = modules[path] = types.ModuleType(path)
-        # Pyodide always has the folder /tmp, but Windows does not.
-        exec(text.replace('"/tmp/', repr(tempfile.gettempdir()) + ' + "/'), module.__dict__)
-    if "fn" in request:
-        print(getattr(modules["/clusterscope/" + request["module"] + ".py"], request["fn"])(request["argument"]), flush=True)
+import importlib, json, os, sys, tempfile
+with tempfile.TemporaryDirectory() as root:
+    # Pyodide always has the folders /tmp and /clusterscope, but this computer may not.
+    def localize(text):
+        return text.replace('"/tmp/', repr(root) + ' + "/')
+    sys.path.insert(0, root + "/clusterscope")
+    for line in sys.stdin:
+        request = json.loads(line.replace("/clusterscope/", root.replace(os.sep, "/") + "/clusterscope/"))
+        for path, text in request.get("files", {}).items():
+            os.makedirs(os.path.dirname(path), exist_ok=True)
+            with open(path, "w") as file:
+                file.write(localize(text))
+        importlib.invalidate_caches()
+        if "fn" in request:
+            print(getattr(importlib.import_module(request["module"]), request["fn"])(request["argument"]), flush=True)
 `
 
 /** Starts one local Python that, like Pyodide, serves all tasks of a job. It ends with the test. */
 export function startPythonForJob(): PythonSession {
   const [python, ...options] = findPython() ?? ['python3']
   const child = spawn(python, [...options, '-X', 'utf8', '-c', SERVER], { stdio: ['pipe', 'pipe', 'inherit'] })
-  onTestFinished(() => void child.kill())
+  onTestFinished(() => void child.stdin.end())
   const replies = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
   const send = (request: object) => void child.stdin.write(`${JSON.stringify(request)}\n`)
   return {

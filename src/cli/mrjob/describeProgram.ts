@@ -9,8 +9,8 @@ import {
   type MrjobDescription,
   parseMrjobDescription,
 } from '../../protocols/mapreduce/mrjob/mrjobSteps.ts'
-import { describeChangesNeededForPython3 } from '../../protocols/python/python2.ts'
 import { StreamingTaskError } from '../../protocols/mapreduce/streaming/streamingResult.ts'
+import { describeChangesNeededForPython3 } from '../../protocols/python/python2.ts'
 import { type CommandLine, findPython } from '../findPython.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
 import { isInstalledPackage, packageRootUrl } from '../portable/packageFiles.ts'

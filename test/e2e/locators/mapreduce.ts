@@ -83,6 +83,8 @@ export const job = {
 export const pythonJob = {
   homeEntry: button(/^Run your Python job/),
   run: button('Run these scripts'),
+  runProgram: button('Run this program'),
+  programArguments: byRole('textbox', 'Arguments'),
   optionsToggle: (scope: Scope) => scope.getByText('Hadoop options'),
   options: byRole('textbox', 'Hadoop options'),
   scripts: byRole('region', 'Your scripts'),

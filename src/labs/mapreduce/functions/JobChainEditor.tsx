@@ -8,7 +8,8 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { TextTooLongWarning } from '../../../ui/controls/TextTooLongWarning.tsx'
-import { createPythonScript, withPythonFields } from '../python/pythonDraft.ts'
+import { createPythonScript, withPythonScript } from '../python/pythonDraft.ts'
+import { recognizeProgramStyle } from '../python/recognizePython.ts'
 import type { JobFunctionError } from './findErrorInJobDraft.ts'
 import {
   describeJobFunction,
@@ -138,8 +139,8 @@ export function JobChainEditor({
             onPython={(text) => {
               const role = name === 'reduce' ? 'reducer' : name === 'combine' ? 'combiner' : 'mapper'
               edit(
-                (old) => withPythonFields(old, { [role]: createPythonScript(role, text) }),
-                `Switched to Python, with your code as the ${role}.`,
+                (old) => withPythonScript(old, role, createPythonScript(role, text)),
+                `Switched to Python, with your code as the ${recognizeProgramStyle(text) ? 'program' : role}.`,
               )
             }}
             onRemove={name === 'map' || name === 'reduce' ? undefined : () => removeFunction(name)}

@@ -4,7 +4,6 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/hadoop-export/bundle.ts'
 import { createPythonJobFiles } from '../../../protocols/mapreduce/hadoop-export/pythonBundle.ts'
-import { showInfoNotice } from '../../../store/notices.ts'
 import { showRunInDefaultSteppingMode } from '../../../store/player/steppingMode.ts'
 import { useSessionStore } from '../../../store/session/session.ts'
 import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
@@ -21,13 +20,19 @@ import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { PythonJobEditor } from '../python/PythonJobEditor.tsx'
+import { showPythonJobMessages, UnrecordedJobOutput } from '../python/PythonJobOutput.tsx'
 import {
   EMPTY_PYTHON_JOB,
   listPythonJobExamples,
+  pythonSourceOf,
   withOpenedPythonFiles,
-  withPythonFields,
 } from '../python/pythonDraft.ts'
-import { findErrorInPythonDraft, runPythonDraft, withoutEmptyScripts } from '../python/runPythonDraft.ts'
+import {
+  findErrorInPythonDraft,
+  runPythonDraft,
+  type UnrecordedPythonJob,
+  withoutEmptyScripts,
+} from '../python/runPythonDraft.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
 import { downloadHadoopJobZip } from './downloadHadoopJobZip.ts'
@@ -66,8 +71,10 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
   const drafts = useCodeDraft(store, jobDraftIdOf(config), unedited)
   const { draft, earlierDrafts } = drafts
   const { isPython, python = EMPTY_PYTHON_JOB } = draft
+  const isProgram = isPython && draft.program !== undefined
   const [wantedJob, selectJob] = useState(0)
   const [error, setError] = useState<JobDraftError>()
+  const [unrecorded, setUnrecorded] = useState<UnrecordedPythonJob>()
   const check = useBackgroundCheckOfCodeDraft()
 
   const runningFiles = useMemo(() => inputFilesOfScenario(scenario), [scenario])
@@ -97,7 +104,7 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
     if (hasScripts || (isPython && opened.length > 0)) {
       // New input replaces the input of other scripts, and the text of a job that is not in Python.
       const keptInput = (old: JobEditorDraft) =>
-        hasScripts ? [] : (old.files ?? (unedited.python && runningFiles) ?? [])
+        hasScripts ? [] : (old.files ?? (unedited.isPython ? runningFiles : undefined) ?? [])
       edit((old) => withOpenedPythonFiles(old, opened, keptInput(old)), `Opened ${formatCount(opened.length, 'file')}.`)
     } else if (opened.length > 0)
       edit((old) => ({ ...old, files: opened.reduce(appendFileWithValidHdfsName, old.files ?? runningFiles ?? []) }))
@@ -126,18 +133,19 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
       },
     )
   }
-  const runPython = () => {
+  const runPython = (isDropped = false) => {
     setError(undefined)
+    setUnrecorded(undefined)
     check.start(
-      ({ signal }, onProgress) => runPythonDraft(withoutEmptyScripts(python), files ?? [], { signal, onProgress }),
+      ({ signal }, onProgress) => runPythonDraft(pythonSourceOf(draft), files ?? [], { signal, onProgress, isDropped }),
       (outcome) => {
+        if (outcome.kind === 'unrecorded') return setUnrecorded(outcome)
         if (outcome.kind !== 'recorded') return setError(outcome)
-        if (!haveSameJsonText(draft.jobs, unedited.jobs)) drafts.keepAsEarlier()
+        if (!haveSameJsonText(draft.jobs, unedited.jobs) || (draft.program && draft.python)) drafts.keepAsEarlier()
         drafts.finish(() => editMapReduceScenario('scripts', () => outcome.scenario, 0))
         void showRunInDefaultSteppingMode()
         onClose()
-        if (outcome.messages.length > 0)
-          showInfoNotice('Messages from your Python job', outcome.messages, { isPersistent: true })
+        showPythonJobMessages(outcome.scenario, outcome.messages)
       },
     )
   }
@@ -146,12 +154,12 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
   const start = useEffectEvent(() => {
     const { opened } = session.getState()
     const failure = opened?.protocol.progress?.userCodeFailure?.(opened.recording.frame(opened.length))
-    if (runsAtOnce) runPython()
+    if (runsAtOnce) runPython(true)
     else if (failure !== undefined && !isEdited && !isPython) ifDraftWorks(() => {})
   })
   useEffect(() => queueMicrotask(() => start()), [])
   const run = () => {
-    if (!haveSameJsonText([draft.python], [unedited.python])) drafts.keepAsEarlier()
+    if (!haveSameJsonText([draft.python, draft.program], [unedited.python, unedited.program])) drafts.keepAsEarlier()
     // If the input has changed, the new run restarts at step 0, because its steps are unrelated to those of the old
     // run.
     drafts.finish(() => editMapReduceScenario('functions', applyDraft, draft.files === undefined ? undefined : 0))
@@ -198,11 +206,12 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
             </Button>
           )}
         </div>
+        {isPython && unrecorded && <UnrecordedJobOutput job={unrecorded} />}
         {isPython ? (
           <PythonJobEditor
-            job={python}
+            job={pythonSourceOf(draft)}
             error={error?.kind === 'script' ? error.error : undefined}
-            onChange={(fields, removed) => edit((old) => withPythonFields(old, fields), removed)}
+            edit={edit}
           />
         ) : (
           <JobChainEditor
@@ -230,15 +239,17 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
             ))}
           </div>
         )}
-        <Button weight="solid" onClick={isPython ? runPython : () => ifDraftWorks(run)}>
-          {isPython ? 'Run these scripts' : 'Run these functions'}
+        <Button weight="solid" onClick={() => (isPython ? runPython() : ifDraftWorks(run))}>
+          {isProgram ? 'Run this program' : isPython ? 'Run these scripts' : 'Run these functions'}
         </Button>
-        <Button
-          onClick={isPython ? downloadPython : download}
-          title="Download this job as scripts for Hadoop Streaming or for a local shell"
-        >
-          Download for Hadoop
-        </Button>
+        {!isProgram && (
+          <Button
+            onClick={isPython ? downloadPython : download}
+            title="Download this job as scripts for Hadoop Streaming or for a local shell"
+          >
+            Download for Hadoop
+          </Button>
+        )}
         <EditorStatusLine check={check} drafts={drafts}>
           Running your functions…
         </EditorStatusLine>

@@ -39,5 +39,9 @@ export function OnDemandJobEditor() {
 /** Whether the job editor can change the scenario's job. It cannot run the commands of `clusterscope streaming`. */
 export function isJobEditable({ config, goal }: MapReduceScenario): boolean {
   const recorded = prerecordedJobOf(config)
-  return config.input !== undefined && goal === undefined && (recorded === undefined || recorded.python !== undefined)
+  return (
+    config.input !== undefined &&
+    goal === undefined &&
+    (recorded === undefined || (recorded.python ?? recorded.program) !== undefined)
+  )
 }

@@ -15,7 +15,7 @@ import {
 import { loadMapReduceSandbox } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { explainErrorCausedByPasting } from '../../../sandbox/pastedCode.ts'
 import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
-import type { PythonScriptError } from '../python/recordPythonJob.ts'
+import type { PythonScriptError } from '../python/PythonScriptError.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { JOB_FUNCTION_NAMES_IN_EDITOR } from './functionTemplates.ts'
 import type { JobEditorDraft } from './jobDraft.ts'

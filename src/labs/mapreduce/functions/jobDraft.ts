@@ -2,7 +2,13 @@ import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
 import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
-import { type PythonJob, pythonJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import {
+  type PythonJob,
+  type PythonProgram,
+  prerecordedJobOf,
+  pythonJobOf,
+  pythonProgramOf,
+} from '../../../protocols/mapreduce/recorded/schema.ts'
 import { inputModeOfMapFunction } from '../../../protocols/mapreduce/settings.ts'
 import {
   createWordCountJobSource,
@@ -21,20 +27,22 @@ export interface JobEditorDraft extends EditableJobs {
   readonly partitioner?: Partitioner
   /** The scripts and settings of a job in Python. The draft keeps both languages, so that switching loses no code. */
   readonly python?: PythonJob
-  /** Whether the editor shows and runs `python` instead of `jobs`. */
+  /** A Python job in one file. If present, it takes the place of `python`. */
+  readonly program?: PythonProgram
+  /** Whether the editor shows and runs Python instead of `jobs`. */
   readonly isPython?: boolean
 }
 
 export type JobDraftUpdater = CodeDraftUpdater<JobEditorDraft>
 
-const serializeDraft = ({ jobs, files, partitioner, isCombinerOff, python }: JobEditorDraft): string =>
-  JSON.stringify([jobs, files, partitioner, isCombinerOff, python])
+const serializeDraft = ({ jobs, files, partitioner, isCombinerOff, python, program }: JobEditorDraft): string =>
+  JSON.stringify([jobs, files, partitioner, isCombinerOff, python, program])
 
 export const isSameJobDraft = (a: JobEditorDraft, b: JobEditorDraft): boolean => serializeDraft(a) === serializeDraft(b)
 
 export function createJobDraftFromConfig(config: Pick<MapReduceConfig, 'input' | 'job' | 'combiner'>): JobEditorDraft {
-  const python = pythonJobOf(config)
-  if (python !== undefined) return { jobs: [createWordCountJobSource('words')], python, isPython: true }
+  const [python, program] = [pythonJobOf(config), pythonProgramOf(config)]
+  if (python || program) return { jobs: [createWordCountJobSource('words')], python, program, isPython: true }
   return toEditableJobs(config)
 }
 
@@ -54,7 +62,7 @@ export function applyDraftToScenario(draft: JobEditorDraft, old: MapReduceScenar
   const oldFiles = inputFilesOfScenario(old)
   const { files = oldFiles } = draft
   // The title and key steps of a Python job do not describe a job in JavaScript.
-  if (files === undefined || (haveSameJsonText(files, oldFiles) && !pythonJobOf(old.config))) return edited
+  if (files === undefined || (haveSameJsonText(files, oldFiles) && !prerecordedJobOf(old.config))) return edited
   return {
     ...createScenarioFromInput(title, { files: [...files] }, edited),
     summary: 'Your functions, run on your input files.',

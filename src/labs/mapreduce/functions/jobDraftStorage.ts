@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
-import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf, pythonProgramSchema } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { CodeDraftStore, draftFilesSchema } from '../../../store/drafts/CodeDraftStore.ts'
 import { DraftStore } from '../../../store/drafts/DraftStore.ts'
 import { isSameJobDraft, type JobEditorDraft } from './jobDraft.ts'
@@ -27,12 +27,19 @@ const pythonFields = v.object({
   reducers: v.number(),
   options: v.string(),
 })
+const programFields = v.object({
+  ...v.pick(pythonFields, ['helpers', 'mappers', 'reducers']).entries,
+  kind: pythonProgramSchema.entries.kind,
+  file: fileFields,
+  arguments: v.string(),
+})
 const draftFields = v.object({
   jobs: v.pipe(v.array(jobFields), v.minLength(1)),
   files: v.optional(draftFilesSchema),
   partitioner: v.optional(v.picklist(['hash', 'text', 'firstLetter'])),
   isCombinerOff: v.optional(v.boolean()),
   python: v.optional(pythonFields),
+  program: v.optional(programFields),
   isPython: v.optional(v.boolean()),
 })
 
@@ -58,5 +65,7 @@ export function loadJobDraftStore(): CodeDraftStore<JobEditorDraft> {
 }
 
 /** The id of a Python job uses its checksum, because its recording is too long for a storage key. */
-export const jobDraftIdOf = ({ job, input }: MapReduceConfig): string =>
-  JSON.stringify([prerecordedJobOf({ job })?.python?.checksum ?? job, input !== undefined && 'pairs' in input])
+export function jobDraftIdOf({ job, input }: MapReduceConfig): string {
+  const { python, program } = prerecordedJobOf({ job }) ?? {}
+  return JSON.stringify([(python ?? program)?.checksum ?? job, input !== undefined && 'pairs' in input])
+}

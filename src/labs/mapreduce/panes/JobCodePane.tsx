@@ -1,4 +1,4 @@
-import { pythonJobOf, pythonProgramOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedJobOf, pythonJobOf, pythonProgramOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
 import { useNodeChipStyle } from '../../../ui/narration/useNodeChipStyle.ts'
 import { PseudocodeListing } from '../../../ui/panes/PseudocodeListing.tsx'
@@ -32,6 +32,12 @@ export function JobCodePane() {
   return python === undefined ? (
     pseudocode
   ) : (
-    <PythonScriptsPane job={python} lastStep={last} toneOf={toneOf} pseudocode={pseudocode} />
+    <PythonScriptsPane
+      job={python}
+      written={prerecordedJobOf(config)?.written}
+      lastStep={last}
+      toneOf={toneOf}
+      pseudocode={pseudocode}
+    />
   )
 }

@@ -1,16 +1,22 @@
 import { Plus } from 'lucide-react'
 import { type ReactNode, useId, useRef } from 'react'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
-import { PYTHON_JOB_LIMITS, type PythonJob, type PythonJobFile } from '../../../protocols/mapreduce/recorded/schema.ts'
+import {
+  PYTHON_JOB_LIMITS,
+  type PythonJob,
+  type PythonJobFile,
+  type PythonProgram,
+} from '../../../protocols/mapreduce/recorded/schema.ts'
 import { STREAMING_COMMAND_ROLES } from '../../../protocols/mapreduce/streaming/streamingJob.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { CodeFieldHeading, UserManualLink, useScrollToError } from '../../../ui/code-editor/editorParts.tsx'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import type { JobDraftUpdater } from '../functions/jobDraft.ts'
 import own from './PythonJobEditor.module.css'
-import { createPythonScript } from './pythonDraft.ts'
-import type { PythonScriptError } from './recordPythonJob.ts'
+import type { PythonScriptError } from './PythonScriptError.ts'
+import { createPythonScript, withPythonFields, withPythonProgram, withPythonScript } from './pythonDraft.ts'
 
 const EXPLANATIONS = {
   mapper: 'Reads the input from sys.stdin. Prints a key, a tab and a value on each line.',
@@ -18,18 +24,36 @@ const EXPLANATIONS = {
   reducer: 'Reads the pairs from sys.stdin, sorted by key. Prints the output.',
 } as const
 
+const PROGRAM_TEXTS = {
+  mrjob: {
+    heading: 'mrjob program',
+    explanation: 'Each step runs as one MapReduce job.',
+    argumentsHint: 'The job’s own options, as on a command line. A file that a file option names is not used as input.',
+  },
+  'MapReduce.py': {
+    heading: 'Program for MapReduce.py',
+    explanation: 'Each task runs the program with its own part of the data.',
+    argumentsHint: 'The contents of sys.argv[1:]. By default, these are the names of the input files.',
+  },
+} as const
+
 interface PythonJobEditorProps {
-  readonly job: PythonJob
+  readonly job: PythonJob | PythonProgram
   readonly error: PythonScriptError | undefined
-  /** If the change removes something, `removed` is a sentence that says so. */
-  onChange(fields: Partial<PythonJob>, removed?: string): void
+  readonly edit: JobDraftUpdater
 }
 
-/** The scripts, helper files and settings of a Hadoop Streaming job in Python. */
-export function PythonJobEditor({ job, error, onChange }: PythonJobEditorProps) {
+/** The code, helper files and settings of a job in Python: Hadoop Streaming scripts, or one program. */
+export function PythonJobEditor({ job, error, edit }: PythonJobEditorProps) {
   const headingId = useId()
   const section = useRef<HTMLElement>(null)
   const { helpers } = job
+  const isProgram = 'kind' in job
+  const onChange = (fields: Partial<PythonJob & PythonProgram>, removed?: string) =>
+    edit(
+      (old) => (old.program ? { ...old, program: { ...old.program, ...fields } } : withPythonFields(old, fields)),
+      removed,
+    )
   // Adding or removing a file unmounts the clicked button, so move the keyboard focus to this section.
   const addOrRemove: typeof onChange = (fields, removed) => {
     onChange(fields, removed)
@@ -38,29 +62,66 @@ export function PythonJobEditor({ job, error, onChange }: PythonJobEditorProps) 
   return (
     <section ref={section} className={styles.column} aria-labelledby={headingId} tabIndex={-1}>
       <div className={styles.row}>
-        <h3 id={headingId}>Hadoop Streaming scripts</h3>
+        <h3 id={headingId}>{isProgram ? PROGRAM_TEXTS[job.kind].heading : 'Hadoop Streaming scripts'}</h3>
         <p className={styles.hint}>Paste your code, or drop your scripts and input files here.</p>
       </div>
-      {STREAMING_COMMAND_ROLES.map((role) => {
-        const isCombiner = role === 'combiner'
-        const script = job[role] ?? (isCombiner ? undefined : createPythonScript(role))
-        return (
-          script && (
-            <ScriptField
-              key={role}
-              label={role}
-              file={script}
-              error={error}
-              onChange={(text) => onChange({ [role]: { ...script, text } })}
-              onRemove={isCombiner ? () => addOrRemove({ combiner: undefined }, 'Removed the combiner.') : undefined}
-            >
-              <p>
-                <b>{script.name}</b> {EXPLANATIONS[role]}
-              </p>
-            </ScriptField>
+      {isProgram && (
+        <>
+          <ScriptField
+            label="program"
+            file={job.file}
+            error={error}
+            onChange={(text) => {
+              const file = { ...job.file, text }
+              edit((old) => withPythonProgram(old, file) ?? { ...old, program: { ...(old.program ?? job), file } })
+            }}
+            onRemove={() => {
+              edit((old) => withPythonFields(old, {}), 'Removed the program.')
+              section.current?.focus({ preventScroll: true })
+            }}
+          >
+            <p>
+              <b>{job.file.name}</b> {PROGRAM_TEXTS[job.kind].explanation}
+            </p>
+          </ScriptField>
+          <label className={styles.labeled}>
+            Arguments
+            <input
+              type="text"
+              className={own.arguments}
+              aria-describedby={`${headingId}-arguments`}
+              spellCheck={false}
+              autoCapitalize="off"
+              value={job.arguments}
+              onChange={({ target }) => onChange({ arguments: target.value })}
+            />
+          </label>
+          <p id={`${headingId}-arguments`} className={styles.hint}>
+            {PROGRAM_TEXTS[job.kind].argumentsHint}
+          </p>
+        </>
+      )}
+      {!isProgram &&
+        STREAMING_COMMAND_ROLES.map((role) => {
+          const isCombiner = role === 'combiner'
+          const script = job[role] ?? (isCombiner ? undefined : createPythonScript(role))
+          return (
+            script && (
+              <ScriptField
+                key={role}
+                label={role}
+                file={script}
+                error={error}
+                onChange={(text) => edit((old) => withPythonScript(old, role, { ...script, text }))}
+                onRemove={isCombiner ? () => addOrRemove({ combiner: undefined }, 'Removed the combiner.') : undefined}
+              >
+                <p>
+                  <b>{script.name}</b> {EXPLANATIONS[role]}
+                </p>
+              </ScriptField>
+            )
           )
-        )
-      })}
+        })}
       {helpers.map((file, index) => (
         <ScriptField
           key={`${index} of ${helpers.length}`}
@@ -91,14 +152,14 @@ export function PythonJobEditor({ job, error, onChange }: PythonJobEditorProps) 
         />
         <NumberStepper
           label="Reducers"
-          title="The number of reducers. With 0, only the mapper runs."
+          title={`Each reducer sees only its own keys.${isProgram ? '' : ' With 0 reducers, only the mapper runs.'}`}
           value={job.reducers}
-          min={0}
+          min={isProgram ? 1 : 0}
           max={MAPREDUCE_LIMITS.reducers}
           onChange={(reducers) => onChange({ reducers })}
         />
         <div className={styles.buttons}>
-          {job.combiner === undefined && (
+          {!isProgram && job.combiner === undefined && (
             <Button
               weight="quiet"
               title="The combiner starts as a copy of the reducer"
@@ -119,22 +180,24 @@ export function PythonJobEditor({ job, error, onChange }: PythonJobEditorProps) 
           </Button>
         </div>
       </div>
-      <details className={own.options} open={job.options !== '' || undefined}>
-        <summary>Hadoop options</summary>
-        <textarea
-          aria-label="Hadoop options"
-          placeholder="-D stream.num.map.output.key.fields=2"
-          rows={4}
-          spellCheck={false}
-          autoCapitalize="off"
-          value={job.options}
-          onChange={({ target }) => onChange({ options: target.value })}
-        />
-        <p className={styles.hint}>
-          For a secondary sort or a join, paste the options -D, -partitioner and -cmdenv from your command.{' '}
-          <UserManualLink page="streaming">See the supported options</UserManualLink>
-        </p>
-      </details>
+      {!isProgram && (
+        <details className={own.options} open={job.options !== '' || undefined}>
+          <summary>Hadoop options</summary>
+          <textarea
+            aria-label="Hadoop options"
+            placeholder="-D stream.num.map.output.key.fields=2"
+            rows={4}
+            spellCheck={false}
+            autoCapitalize="off"
+            value={job.options}
+            onChange={({ target }) => onChange({ options: target.value })}
+          />
+          <p className={styles.hint}>
+            For a secondary sort or a join, paste the options -D, -partitioner and -cmdenv from your command.{' '}
+            <UserManualLink page="streaming">See the supported options</UserManualLink>
+          </p>
+        </details>
+      )}
     </section>
   )
 }

@@ -1,24 +1,33 @@
-import { memo, type ReactNode, useEffect, useRef, useState } from 'react'
+import { memo, type ReactNode, Suspense, useEffect, useRef, useState } from 'react'
 import type { Step } from '../../../engine/record/step.ts'
+import type { WrittenFiles } from '../../../engine/scenario/writtenFiles.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { filesOfPythonJob, type PythonJob } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { NodeChip, type NodeChipStyleGetter } from '../../../ui/narration/NodeChip.tsx'
 import styles from './PythonScriptsPane.module.css'
 
 const VIEWS = { scripts: 'Your scripts', pseudocode: 'Pseudocode' } as const
+const VIEWS_WITH_FILES = { files: 'Written files', ...VIEWS } as const
+
+const WrittenFileList = lazyComponent(
+  async () => (await import('../../../ui/code-editor/WrittenFileList.tsx')).WrittenFileList,
+)
 
 interface PythonScriptsPaneProps {
   /** One file can have several roles. */
   readonly job: Pick<PythonJob, 'mapper' | 'combiner' | 'reducer' | 'helpers'>
   readonly lastStep: Step | undefined
+  readonly written: WrittenFiles | undefined
   readonly toneOf: NodeChipStyleGetter
   readonly pseudocode: ReactNode
 }
 
 /** Shows the user's scripts, and marks the script whose output the step replays. */
-export function PythonScriptsPane({ job, lastStep, toneOf, pseudocode }: PythonScriptsPaneProps) {
-  const [view, setView] = useState<keyof typeof VIEWS>('scripts')
+export function PythonScriptsPane({ job, written, lastStep, toneOf, pseudocode }: PythonScriptsPaneProps) {
+  const [chosen, setView] = useState('files')
+  const view = chosen === 'files' && written === undefined ? 'scripts' : chosen
   const ran = (line: string) => lastStep?.notes.some((note) => note.line === line)
   const running =
     (ran('map.combine') && job.combiner) || (ran('map.map') && job.mapper) || (ran('reduce.emit') && job.reducer)
@@ -30,8 +39,19 @@ export function PythonScriptsPane({ job, lastStep, toneOf, pseudocode }: PythonS
   }, [running, view])
   return (
     <div className={styles.pane}>
-      <SegmentedControl<keyof typeof VIEWS> label="Code to show" options={VIEWS} value={view} onChange={setView} />
-      {view === 'pseudocode' ? (
+      <SegmentedControl<string>
+        label="Code to show"
+        options={written ? VIEWS_WITH_FILES : VIEWS}
+        value={view}
+        onChange={setView}
+      />
+      {view === 'files' && written ? (
+        <div className={styles.files}>
+          <Suspense>
+            <WrittenFileList {...written} />
+          </Suspense>
+        </div>
+      ) : view === 'pseudocode' ? (
         pseudocode
       ) : (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the scripts

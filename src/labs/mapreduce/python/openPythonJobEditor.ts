@@ -1,3 +1,4 @@
+import { findByName } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { type InputFileDraft, readChosenInputFiles } from '../../../ui/code-editor/inputFileDrafts.ts'
@@ -5,11 +6,13 @@ import { createJobDraftFromConfig } from '../functions/jobDraft.ts'
 import { jobDraftIdOf, loadJobDraftStore } from '../functions/jobDraftStorage.ts'
 import { openJobEditor } from '../functions/OnDemandJobEditor.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
-import { withOpenedPythonFiles } from './pythonDraft.ts'
+import { pythonSourceOf, withOpenedPythonFiles } from './pythonDraft.ts'
+import { findUnusedModules } from './recognizePython.ts'
 
 /**
  * Opens the job editor of the open scenario in Python. Scripts that come with input files are a new job. Scripts alone
- * replace those of the draft. The job runs at once if it has a mapper and the user's own input.
+ * replace those of the draft, if the draft can use them. The job runs at once if it has the user's own input. Without a mapper, the editor
+ * says at once what the files look like.
  */
 export async function openPythonJobEditor({ config }: MapReduceScenario, chosen: readonly File[]): Promise<void> {
   const opened: InputFileDraft[] = []
@@ -24,8 +27,14 @@ export async function openPythonJobEditor({ config }: MapReduceScenario, chosen:
   }
   if (stored !== undefined) store.keepAsEarlier(stored)
   const newJob = withOpenedPythonFiles({ jobs: unedited.jobs }, opened, [])
-  const draft = newJob.files ? newJob : withOpenedPythonFiles(stored ?? unedited, opened, [])
+  const merged = withOpenedPythonFiles(stored ?? unedited, opened, [])
+  const isUnrelated = opened.every(({ name }) => findByName(findUnusedModules(pythonSourceOf(merged)), name))
+  const draft = newJob.files || isUnrelated ? newJob : merged
   store.write(id, draft)
-  const isComplete = draft.python?.mapper.text && (draft.files ?? unedited.python)
-  openJobEditor(isComplete ? 'run' : 'edit')
+  const hasInput = (draft.files ?? unedited.isPython) !== undefined
+  const { program, python } = draft
+  // Without its argument, a file that the program needs would become input.
+  const needsArguments = program?.arguments === '' && program.file.text.includes('add_file_arg')
+  const isUnplaced = program === undefined && !python?.mapper.text
+  openJobEditor(isUnplaced || (hasInput && !needsArguments) ? 'run' : 'edit')
 }

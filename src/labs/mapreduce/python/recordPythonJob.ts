@@ -1,142 +1,130 @@
-import * as v from 'valibot'
-import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
-import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
-import { findByName } from '../../../engine/text/collections.ts'
-import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { type ByteString, decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
+import type { WrittenFile, WrittenFiles } from '../../../engine/scenario/writtenFiles.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { withPrerecordedJobKeySteps } from '../../../narration/mapreduce/recordedKeySteps.ts'
 import { compareByteStrings } from '../../../protocols/mapreduce/data/pairs.ts'
 import {
-  filesOfPythonJob,
   PRERECORDED_JOB_LIMITS,
   type PythonJob,
+  type PythonProgram,
 } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { nameOfOutputFile } from '../../../protocols/mapreduce/state.ts'
 import { withUniqueHdfsFileNames } from '../../../protocols/mapreduce/streaming/displayNames.ts'
 import { JobCountersAndWarnings } from '../../../protocols/mapreduce/streaming/jobReport.ts'
-import { parsePythonJob } from '../../../protocols/mapreduce/streaming/parsePythonJob.ts'
 import {
-  createPrerecordedJobScenario,
+  createPrerecordedChainScenario,
   UnsavableJobError,
   WHY_JOB_IS_TOO_LARGE,
 } from '../../../protocols/mapreduce/streaming/recordedScenario.ts'
 import {
-  runStreamingJobInMemory,
-  type StreamingCommandRunner,
-} from '../../../protocols/mapreduce/streaming/runJobInMemory.ts'
-import { describeChangesNeededForPython3 } from '../../../protocols/python/python2.ts'
+  outputFilesOfCapturedJob,
+  runStreamingChainInMemory,
+} from '../../../protocols/mapreduce/streaming/runChainInMemory.ts'
 import type { PythonSession } from '../../../sandbox/python/pythonSession.ts'
 import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
-import driverSource from './streaming_task.py?raw'
+import { DivisionChecks, splitIntoNonEmptyLines } from './DivisionChecks.ts'
+import { PythonTaskRunner } from './PythonTaskRunner.ts'
+import { type PythonJobPlan, planPythonJob } from './planPythonJob.ts'
 
-const MAX_ERROR_LINES = 5
-const MAX_LINE_LENGTH = 300
-
-/** The result of `run_task` in streaming_task.py. It is validated, because the user's script can change it. */
-const taskOutcomeSchema = v.object({
-  output: v.string(),
-  errorOutput: v.string(),
-  bytesRead: v.number(),
-  failure: v.nullable(
-    v.object({ type: v.string(), message: v.string(), file: v.string(), line: v.nullable(v.number()) }),
-  ),
-})
-
-/** An error that the editor shows below one of the job's files. */
-export class PythonScriptError extends Error {
-  readonly file: string
-  readonly line: number | null
-  /** Further sentences, such as advice or the input line. */
-  readonly details: readonly string[]
-
-  constructor(message: string, file: string, line: number | null, details: readonly string[] = []) {
-    super(message)
-    this.file = file
-    this.line = line
-    this.details = details
-  }
-}
-
-interface RecordedPythonJob {
-  /** A scenario document with the source and the recording. */
-  readonly document: Record<string, unknown>
-  /** The job's warnings, counters and standard error. */
+export type PythonJobResult = {
+  /** The job's notes, warnings, counters and standard error. */
   readonly messages: readonly string[]
-}
+  /** Whether the mapper skips the first line of a split that has no header. */
+  readonly losesLines: boolean
+} & (
+  | {
+      /** A scenario document with the source and the recording. */
+      readonly document: Record<string, unknown>
+    }
+  | {
+      readonly document?: undefined
+      /** A clause that says why the steps were not recorded. */
+      readonly reason: string
+      /** The output files, followed by the files that the tasks wrote. */
+      readonly output: WrittenFiles
+    }
+)
 
-const shorten = (text: string) => (text.length > MAX_LINE_LENGTH ? `${text.slice(0, MAX_LINE_LENGTH)}…` : text)
-
-/** Runs every task of a valid Python job once. Throws a `PythonScriptError` or an `UnsavableJobError`. */
+/** Runs every task of a valid Python job. Throws a `PythonScriptError` or an `UnsavableJobError`. */
 export async function recordPythonJob(
   session: PythonSession,
-  python: PythonJob,
+  source: PythonJob | PythonProgram,
   inputFiles: readonly InputFileDraft[],
-): Promise<RecordedPythonJob> {
-  const { job, warnings } = parsePythonJob(python)
+): Promise<PythonJobResult> {
   const report = new JobCountersAndWarnings()
-  const files = filesOfPythonJob(python)
-  await session.writeFiles({ '/clusterscope/streaming_task.py': driverSource })
-
-  const runScript: StreamingCommandRunner = async (role, task, environment, input) => {
-    const script = (python[role] ?? python.mapper).name
-    const request = { script, files, environment, input, maxBytes: PRERECORDED_JOB_LIMITS.bytes }
-    const outcome = await session
-      .call('streaming_task', 'run_task', JSON.stringify(request))
-      .then((result) => v.parse(taskOutcomeSchema, JSON.parse(result)))
-      .catch((thrown) => {
-        throw new PythonScriptError(`Error in ${script}: ${thrownErrorMessage(thrown)}`, script, null)
-      })
-    const taskName = `${task.split === undefined ? 'reduce' : 'map'} task ${task.number}`
-    const errorLines = outcome.errorOutput
-      .split('\n')
-      .filter((line) => line !== '' && !report.readReporterLine(line, task))
-      .slice(-MAX_ERROR_LINES)
-      .map(shorten)
-    const { failure } = outcome
-    if (failure?.type === 'OutputLimitExceeded') throw new UnsavableJobError(WHY_JOB_IS_TOO_LARGE)
-    const printed =
-      errorLines.length > 0
-        ? [`The ${role} wrote to standard error in ${taskName}:`, ...errorLines].join('\n')
-        : undefined
-    if (failure === null || job.properties['stream.non.zero.exit.is.failure'] === 'false') {
-      if (printed !== undefined) report.warn(`standard error of ${role}`, task.number, printed)
-      return outcome.output
-    }
-    const { name, text } = findByName(files, failure.file) ?? python[role] ?? python.mapper
-    const cause = describeCause(failure)
-    const lastLine = input.slice(0, outcome.bytesRead).split('\n').at(-2)
-    const details = [
-      describeChangesNeededForPython3(name, text, cause),
-      failure.type === 'ModuleNotFoundError'
-        ? 'The page has only Python’s standard library. Add your own modules as helper files.'
-        : undefined,
-      // The line is shown as JSON, so that an empty line or a tab is visible.
-      lastLine === undefined
-        ? undefined
-        : `The last line that ${taskName} read was ${shorten(JSON.stringify(decodeUtf8(lastLine)))}.`,
-      printed,
-    ].filter((detail) => detail !== undefined)
-    const place = failure.line === null ? name : `${name}, line ${failure.line}`
-    throw new PythonScriptError(`Error in ${place}: ${shorten(cause)}`, name, failure.line, details)
-  }
-
+  const runner = await PythonTaskRunner.start(session, report)
+  const plan = await planPythonJob(session, runner, source, withUniqueHdfsFileNames(inputFiles))
   // Hadoop reads the files of an input folder in the order of their names.
-  const input = withUniqueHdfsFileNames(inputFiles)
+  const input = plan.input
     .map(({ name, text }) => ({ name, content: encodeUtf8(text) }))
     .sort((a, b) => compareByteStrings(a.name, b.name))
-  const recording = await runStreamingJobInMemory(job, input, report, runScript)
-  const summary = report.summarize(recording.maps.length, job.reducers)
-  const counters = Object.entries(summary.userCounters).flatMap(([group, amounts]) =>
+  const checks = new DivisionChecks(runner, input)
+  const printed = { bytes: 0, lines: 0 }
+  const chain = await runStreamingChainInMemory(plan.jobs, input, report, (job, step) => {
+    return async (role, task, environment, text) => {
+      const command = plan.commandOf(job, role, environment)
+      const run = { role, task, command, step: plan.jobs.length > 1 ? step + 1 : undefined, job, input: text }
+      const output = await runner.run(
+        run,
+        async () => (await checks.explainFailure(run)) ?? explainByOneProcess(plan, runner),
+      )
+      checks.remember(run, output)
+      printed.bytes += output.length
+      printed.lines += output.split('\n').length - 1
+      return output
+    }
+  })
+  const outputs = chain.slice(-1).flatMap(outputFilesOfCapturedJob)
+  const headerNote = await checks.describeSkippedLine()
+  const notes = [headerNote, await checks.describeDividedKeys(), await compareWithOneProcess(plan, runner, outputs)]
+  const { userCounters, warnings } = report.summarize(0, 0)
+  const counters = Object.entries(userCounters).flatMap(([group, amounts]) =>
     Object.entries(amounts).map(([name, amount]) => `Counter “${group}, ${name}”: ${formatWithSeparators(amount)}`),
   )
-  return {
-    document: withPrerecordedJobKeySteps(createPrerecordedJobScenario(job, recording, python)),
-    messages: [...formatErrorLines(warnings), ...summary.warnings.flatMap((text) => text.split('\n')), ...counters],
+  const messages = [...notes, ...plan.notes, ...warnings, ...counters].flatMap((text) => text?.split('\n') ?? [])
+  const result = { messages, losesLines: headerNote !== undefined }
+  const { written } = runner
+  try {
+    if (printed.bytes > PRERECORDED_JOB_LIMITS.bytes || printed.lines > PRERECORDED_JOB_LIMITS.records)
+      throw new UnsavableJobError(WHY_JOB_IS_TOO_LARGE)
+    const stored = { ...plan.stored, ...(written.files.length > 0 && { written }) }
+    return { ...result, document: withPrerecordedJobKeySteps(createPrerecordedChainScenario(chain, stored)) }
+  } catch (error) {
+    if (!(error instanceof UnsavableJobError)) throw error
+    const files = [...outputs.map(toOutputFile), ...written.files]
+    return { ...result, reason: error.message, output: { ...written, files } }
   }
 }
 
-function describeCause({ type, message }: { type: string; message: string }): string {
-  if (type === 'SystemExit')
-    return `The script called exit(${message}). Hadoop fails a task unless its exit status is 0.`
-  if (type === 'MemoryError') return 'The script ran out of memory.'
-  return message === '' ? type : `${type}: ${message}`
+function toOutputFile(content: ByteString, task: number): WrittenFile {
+  const text = decodeUtf8(content)
+  const file = { name: nameOfOutputFile(task), bytes: content.length }
+  return encodeUtf8(text) === content ? { ...file, text } : { ...file, base64: btoa(content) }
+}
+
+const UNLIKE_ONE_PROCESS =
+  'Unlike one process, the tasks of a job share no variables, and a reducer gets its keys in sorted order.'
+
+async function explainByOneProcess(
+  { wholeProgram }: PythonJobPlan,
+  runner: PythonTaskRunner,
+): Promise<string | undefined> {
+  const output = wholeProgram && (await runner.probe(wholeProgram, ''))
+  return output === undefined
+    ? undefined
+    : `The program has no error when it runs as one process. ${UNLIKE_ONE_PROCESS}`
+}
+
+/** MapReduce.py runs a job in one process, so a program can depend on things that separate tasks do not share. */
+async function compareWithOneProcess(
+  { wholeProgram }: PythonJobPlan,
+  runner: PythonTaskRunner,
+  outputs: readonly ByteString[],
+): Promise<string | undefined> {
+  const output = wholeProgram && (await runner.probe(wholeProgram, ''))
+  const sorted = (text: ByteString) => splitIntoNonEmptyLines(text).sort().join('\n')
+  if (output === undefined || sorted(output) === sorted(outputs.join(''))) return undefined
+  const name = 'output-of-one-process.txt'
+  runner.keepFile({ ...toOutputFile(output, 0), name })
+  return `The program prints different lines when it runs as one process. The file ${name} has those lines. ${UNLIKE_ONE_PROCESS}`
 }

@@ -8,6 +8,8 @@ import sys
 import traceback
 import types
 
+from written_files import WrittenFiles
+
 
 class OutputLimitExceeded(BaseException):
     """Not an Exception, so that a script's `except Exception` does not catch it."""
@@ -44,9 +46,9 @@ def run_task(argument):
     stdout, stderr = Output(task["maxBytes"]), Output(task["maxBytes"])
     # This list keeps the streams alive if the script wraps their buffers in new ones.
     streams = [io.TextIOWrapper(buffer, "utf-8", newline="\n", write_through=True) for buffer in (stdin, stdout, stderr)]
-    saved_sys = {name: getattr(sys, name) for name in ("stdin", "stdout", "stderr", "argv", "path")}
+    saved_sys = {name: getattr(sys, name) for name in ("stdin", "stdout", "stderr", "argv", "path", "excepthook")}
     saved_main, saved_environment, saved_folder = sys.modules["__main__"], dict(os.environ), os.getcwd()
-    failure = None
+    failure, written = None, WrittenFiles()
     folder = os.path.realpath("/tmp/task-" + os.urandom(8).hex())
     os.mkdir(folder)
     try:
@@ -56,8 +58,9 @@ def run_task(argument):
                 target.write(file["text"].encode("utf-8", "replace"))
         os.environ.update(task["environment"])
         sys.stdin, sys.stdout, sys.stderr = streams
-        sys.argv, sys.path = [task["script"]], [folder, *sys.path]
-        run_script(os.path.join(folder, task["script"]))
+        sys.argv, sys.path = task["argv"], [folder, *sys.path]
+        with written:
+            run_script(os.path.join(folder, sys.argv[0]))
     except BaseException as error:
         failure = describe_failure(error, folder)
     finally:
@@ -67,12 +70,14 @@ def run_task(argument):
         os.environ.clear()
         os.environ.update(saved_environment)
         os.chdir(saved_folder)
+        written_files = written.collect(folder, task["fileLimits"])
         forget_task(folder)
     return json.dumps({
         "output": stdout.getvalue().decode("latin-1"),
         "errorOutput": stderr.getvalue().decode("utf-8", "replace"),
         "bytesRead": stdin.tell(),
         "failure": failure,
+        "written": written_files,
     })
 
 

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { integerSchema } from '../../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../../engine/scenario/schemaHelpers.ts'
+import { writtenFilesSchema } from '../../../engine/scenario/writtenFiles.ts'
 
 /**
  * The limits of a prerecorded job. `records` limits the total number of pairs and output lines, and `bytes` their total
@@ -127,6 +128,10 @@ export const prerecordedJobSchema = strictObjectSchema({
       ...pythonProgramFields,
       checksum: withDescription('A checksum of the other fields, which detects edits.', checksum),
     }),
+  ),
+  written: optionalField(
+    'The files that the tasks of a Python job wrote in the page. A text file has `text`, a binary file has `base64`, and a file that was too large has neither.',
+    writtenFilesSchema,
   ),
   ...recordedTaskFields,
   later_jobs: optionalField(

@@ -1,6 +1,7 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { type ByteString, decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
+import type { WrittenFiles } from '../../../engine/scenario/writtenFiles.ts'
 import { isNotUndefined, maxOverItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { sumOverItems } from '../../collections.ts'
@@ -42,17 +43,18 @@ export interface CapturedJob {
   readonly recording: CapturedStreamingJobData
 }
 
-/** Returns a scenario document that replays the job. It has no key steps yet. Throws an `UnsavableJobError`. */
-export const createPrerecordedJobScenario = (
-  job: StreamingJob,
-  recording: CapturedStreamingJobData,
-  python?: PythonJob,
-): Record<string, unknown> => createPrerecordedChainScenario([{ job, recording }], { python })
-
-/** Like `createPrerecordedJobScenario`, for one or more jobs of which each has read the output of the previous job. */
+/**
+ * Returns a scenario document that replays one or more jobs, of which each has read the output of the previous job. It
+ * has no key steps yet. Throws an `UnsavableJobError`.
+ */
 export function createPrerecordedChainScenario(
   chain: readonly CapturedJob[],
-  { python, program, name }: { python?: PythonJob; program?: PythonProgram; name?: string } = {},
+  {
+    python,
+    program,
+    name,
+    written,
+  }: { python?: PythonJob; program?: PythonProgram; name?: string; written?: WrittenFiles } = {},
 ): Record<string, unknown> {
   const [{ job, recording }, ...later] = chain as readonly [CapturedJob, ...CapturedJob[]]
   const names = toUniqueHdfsFileNames(namesOfItems(recording.files))
@@ -64,6 +66,7 @@ export function createPrerecordedChainScenario(
   const recorded: PrerecordedJob = {
     ...(python && { python: { ...python, checksum: checksumOfPythonJob(python) } }),
     ...(program && { program: { ...program, checksum: checksumOfPythonProgram(program) } }),
+    ...(written && { written }),
     ...createRecordedJob({ job, recording }),
     ...(later.length > 0 && { later_jobs: laterJobs }),
   }

@@ -1,4 +1,4 @@
-// Runs a Streaming job that is small enough to record. The command line's runner gives the same result, but it keeps the
+// Runs a Streaming job that fits into a page's memory. The command line's runner gives the same result, but it keeps the
 // pairs on disk, because it must also handle gigabytes.
 
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
@@ -12,10 +12,9 @@ import { compareByteStrings } from '../data/pairs.ts'
 import { createKeyComparator, type KeyComparator } from '../hadoop/keyComparator.ts'
 import { createPartitioner } from '../hadoop/keyPartitioner.ts'
 import type { KeyValueLineFormat } from '../hadoop/keyValueLines.ts'
-import { PRERECORDED_JOB_LIMITS } from '../recorded/schema.ts'
 import type { JobCountersAndWarnings } from './jobReport.ts'
 import { hadoopSplitBytes } from './jobSettings.ts'
-import { UnsavableJobError, WHY_JOB_IS_TOO_LARGE } from './recordedScenario.ts'
+import { UnsavableJobError } from './recordedScenario.ts'
 import type { StreamingCommandRole, StreamingJob } from './streamingJob.ts'
 import type {
   CapturedMapTaskData,
@@ -35,7 +34,10 @@ export type StreamingCommandRunner = (
 
 type Pairs = readonly StreamingKeyValuePair[]
 
-/** Returns the input and output of every task. Throws an `UnsavableJobError` if the job is too large to record. */
+/** The limits for all output of the job's tasks. They exceed the limits of a recording. */
+const MAX_PRINTED = { megabytes: 64, millionLines: 3 } as const
+
+/** Returns the input and output of every task. Throws an `UnsavableJobError` if the job is too large. */
 export async function runStreamingJobInMemory(
   job: StreamingJob,
   files: CapturedStreamingJobData['files'],
@@ -61,8 +63,10 @@ export async function runStreamingJobInMemory(
     if (output.at(-1) === '') output.pop()
     printedBytes += printed.length
     printedLines += output.length
-    if (printedBytes > PRERECORDED_JOB_LIMITS.bytes || printedLines > PRERECORDED_JOB_LIMITS.records)
-      throw new UnsavableJobError(WHY_JOB_IS_TOO_LARGE)
+    if (printedBytes > MAX_PRINTED.megabytes * 1e6 || printedLines > MAX_PRINTED.millionLines * 1e6)
+      throw new UnsavableJobError(
+        `its tasks printed more than ${MAX_PRINTED.megabytes} MB or ${MAX_PRINTED.millionLines} million lines. Use a sample of the input, or run the job on the command line`,
+      )
     const format = { mapper: job.mapOutput, combiner: job.combinerOutput, reducer: job.reduceOutput }[role]
     return output.map((line) => splitIntoKeyAndValue(line, format ?? job.reduceOutput))
   }

@@ -4,12 +4,13 @@ import { join } from 'node:path'
 import { beforeEach, describe, expect, inject, test } from 'vitest'
 import { encodeUtf8 } from '../../../../src/engine/input/utf8.ts'
 import { validateScenario } from '../../../../src/engine/scenario/parse.ts'
+import { PythonScriptError } from '../../../../src/labs/mapreduce/python/PythonScriptError.ts'
 import {
   createPythonScript,
   EMPTY_PYTHON_JOB,
   withOpenedPythonFiles,
 } from '../../../../src/labs/mapreduce/python/pythonDraft.ts'
-import { PythonScriptError, recordPythonJob } from '../../../../src/labs/mapreduce/python/recordPythonJob.ts'
+import { recordPythonJob } from '../../../../src/labs/mapreduce/python/recordPythonJob.ts'
 import { mapReduceScenarioFormat } from '../../../../src/protocols/mapreduce/format.ts'
 import { createPythonJobFiles } from '../../../../src/protocols/mapreduce/hadoop-export/pythonBundle.ts'
 import { prerecordedOutputLines } from '../../../../src/protocols/mapreduce/recorded/replay.ts'
@@ -19,7 +20,6 @@ import {
   prerecordedJobOf,
 } from '../../../../src/protocols/mapreduce/recorded/schema.ts'
 import { parsePythonJob } from '../../../../src/protocols/mapreduce/streaming/parsePythonJob.ts'
-import { UnsavableJobError } from '../../../../src/protocols/mapreduce/streaming/recordedScenario.ts'
 import { installHadoopStandIn, withExportedFiles } from '../../../support/exportedJob.ts'
 import { startPythonForJob } from '../../../support/localPythonJob.ts'
 import { requirePosix } from '../../../support/platform.ts'
@@ -32,12 +32,13 @@ type Texts = Record<string, string>
 const toFiles = (texts: Texts) => Object.entries(texts).map(([name, text]) => ({ name, text }))
 const jobOf = (mapper: string, reducer?: string, fields: Partial<PythonJob> = {}): PythonJob => ({
   ...EMPTY_PYTHON_JOB,
+  reducers: 2,
   mapper: createPythonScript('mapper', mapper),
   ...(reducer !== undefined && { reducer: createPythonScript('reducer', reducer) }),
   ...fields,
 })
 const record = (job: PythonJob, input: Texts = TEXT) => recordPythonJob(startPythonForJob(), job, toFiles(input))
-const recordingOf = (document: Record<string, unknown>) => prerecordedJobOf(Object(document.config)) as PrerecordedJob
+const recordingOf = (document?: Record<string, unknown>) => prerecordedJobOf(Object(document?.config)) as PrerecordedJob
 const failureOf = (job: PythonJob) =>
   record(job).then(
     () => undefined,
@@ -177,10 +178,10 @@ describe('a Python job in the page', { tags: ['slow'] }, () => {
     expect(error).toMatchObject({ line: 3, details: [expect.stringMatching(/3:.*\(…\).*\n.*2:/)] })
   })
 
-  test('endless output ends the job', async () => {
-    expect(
-      await failureOf(jobOf('while True:\n    try: print("x" * 1000)\n    except Exception: pass')),
-    ).toBeInstanceOf(UnsavableJobError)
+  test('endless output ends the job, and names the script', async () => {
+    expect(await failureOf(jobOf('while True:\n    try: print("x" * 1000)\n    except Exception: pass'))).toMatchObject(
+      { file: 'mapper.py', message: expect.stringMatching(/^mapper.py .* may loop forever/) },
+    )
   })
 
   test('counters add up over all tasks, and other error output is shown', async () => {
