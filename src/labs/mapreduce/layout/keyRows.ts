@@ -215,19 +215,20 @@ export function layOutReduceResult(
 
 /** Lays out the lines of an output file. A wrong value is followed by the correct value. */
 export function layOutOutputRows(
-  { pairs, wrongPairs = [] }: OutputFileViewModel,
+  { pairs, wrongPairs = [], isVerbatim }: OutputFileViewModel,
   box: PixelRect,
   layout: JobLayout,
   markedKey?: string,
 ): KeyListLayout<KeyValuePair> {
   const wanted = pairs.findIndex(([key]) => key === markedKey)
+  const format = (part: string | number) => (isVerbatim && part !== '' ? String(part) : formatKeyOrValue(part))
   const prefix = box.width < MIN_WIDTH_FOR_CORRECTION_LABEL_PX ? '→' : 'correct:'
   return placeRows(pairs, bodyOfJobBox(box, layout), wanted, ([key, value]) => {
-    const text = value === '' ? '' : formatKeyOrValue(value)
+    const text = value === '' ? '' : format(value)
     const wrong = wrongPairs.find(({ pair }) => pair[0] === key && String(pair[1]) === String(value))
     const correction = wrong ? [{ text: `${prefix} ${formatKeyOrValue(wrong.expected)}`, keys: [] }] : []
     return [
-      { text: formatKeyOrValue(key), keys: [key] },
+      { text: format(key), keys: [key] },
       [{ text, value: text, keys: [], isWrong: wrong !== undefined }, ...correction],
     ]
   })

@@ -19,6 +19,8 @@ export interface OutputFileViewModel {
   /** `gone` means that a block of the file has no replica on a live datanode. */
   readonly status: 'none' | 'writing' | 'stored' | 'gone'
   readonly pairs: readonly KeyValuePair[]
+  /** Set for the lines that a user's program printed, which the figure must not reformat. */
+  readonly isVerbatim?: boolean
   /** The pairs of the whole job that its combiner has changed. */
   readonly wrongPairs?: CombinerOutputMismatch['wrongPairs']
 }
@@ -46,7 +48,13 @@ export function buildOutputFileViewModels(
     const pairs = isRecorded
       ? recordedPairsOf(content)
       : pairsOf(content, findReportOfReduceTask(world, index)?.stringLines)
-    return { index, status: 'stored', pairs, ...(mismatch && { wrongPairs: mismatch.wrongPairs }) }
+    return {
+      index,
+      status: 'stored',
+      ...(isRecorded && { isVerbatim: true }),
+      pairs,
+      ...(mismatch && { wrongPairs: mismatch.wrongPairs }),
+    }
   })
 }
 
