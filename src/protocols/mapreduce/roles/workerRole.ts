@@ -263,7 +263,7 @@ function onWorkDone(
   ctx: MapReduceContext,
 ): void {
   const map = getOwnPropertyValue(w.maps, id)
-  if (map !== undefined) return finishMapAttempt(map, settings, ctx)
+  if (map !== undefined) return finishMapAttempt(w, map, settings, ctx)
   withReduceAttempt(w, id, (a) => {
     sortAndReduce(w, a, settings, ctx)
     endReduceAttemptIfWriteEnded(a, ctx)
@@ -290,8 +290,8 @@ function updateOutputWrite(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  const map = getOwnPropertyValue(w.maps, event.writer)
-  if (map?.write !== undefined && map.phase === 'writing') {
+  const map = getOwnPropertyValue(w.maps, attemptIdFromHdfsClientId(event.writer))
+  if (map?.write?.writer === event.writer && map.phase === 'writing') {
     handleFileWriteEvent(map.write, event, settings, ctx)
     return continueWritingMapOutputFile(map, ctx)
   }
