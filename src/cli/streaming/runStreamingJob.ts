@@ -16,7 +16,7 @@ import type {
 import { getUserWorkingDirectory } from '../installation.ts'
 import { withForwardSlashes } from '../platform.ts'
 import { InputError } from '../portable/inputError.ts'
-import { findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
+import { findHeaderWarnings, findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
 import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
 import type { StreamingJobContext } from './run/jobContext.ts'
 import { formatOutputPartFileName, StreamingOutputFolder } from './run/outputFolder.ts'
@@ -66,6 +66,7 @@ export async function runStreamingJob(
   options.onFileWarnings?.([
     ...(await findInputEncodingWarnings(files, folder)),
     ...findScriptWarnings(job, shipped, folder),
+    ...findHeaderWarnings(job, shipped, splits, folder),
   ])
 
   const controller = new AbortController()

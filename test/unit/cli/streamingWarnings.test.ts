@@ -4,7 +4,11 @@ import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { describe, expect, inject, test } from 'vitest'
 import { parseStreamingJob } from '../../../src/cli/streaming/parseStreamingJob.ts'
-import { findInputEncodingWarnings, findScriptWarnings } from '../../../src/cli/streaming/run/fileWarnings.ts'
+import {
+  findHeaderWarnings,
+  findInputEncodingWarnings,
+  findScriptWarnings,
+} from '../../../src/cli/streaming/run/fileWarnings.ts'
 import { listStreamingInputFiles } from '../../../src/cli/streaming/run/inputPaths.ts'
 import { parseStreamingFlags } from '../../../src/protocols/mapreduce/streaming/streamingFlags.ts'
 import { describeChangesNeededForPython3 } from '../../../src/protocols/python/python2.ts'
@@ -39,6 +43,31 @@ describe('the check of input files', () => {
     const files = { 'in/a': bytesOf('€ '.repeat(50_000).slice(1), 'utf8'), 'in/b': '', 'in/c': '\xef\xbb\xbfa\r\n' }
     expect(await warningsOf(files)).toEqual([])
   })
+})
+
+describe('the check for a skipped header', () => {
+  function warningsOf(source: string, offsets = [0, 20]) {
+    const { job } = parseStreamingJob(
+      parseStreamingFlags([...PATHS, '-mapper', 'python3 m.py', '-files', 'm.py']).flags,
+    )
+    const splits = offsets.map((offset) => ({ path: 'in', file: 0, offset, length: 20 }))
+    return findHeaderWarnings(job, job.files, splits, createJobFolder({ 'm.py': source }))
+  }
+
+  test.each([
+    'next(sys.stdin)  # heading',
+    'header = sys.stdin.readline()',
+    'rows = csv.reader(sys.stdin)\nnext(rows, None)',
+    'for line in sys.stdin.readlines()[1:]: pass',
+  ])('warns about %j only if a file has several splits', (source) => {
+    expect(warningsOf(source)).toEqual([expect.stringContaining('skip a header')])
+    expect(warningsOf(source, [0, 0])).toEqual([])
+  })
+
+  test.each(['# next(sys.stdin)', 'line = sys.stdin.readline()', "rows = open('table')\nnext(rows)"])(
+    'accepts %j',
+    (source) => expect(warningsOf(source)).toEqual([]),
+  )
 })
 
 describe('the check of scripts', () => {

@@ -4,12 +4,13 @@ import { basename, join, relative, resolve } from 'node:path'
 import { distinctItems, namesOfItems, withoutItem } from '../../../engine/text/collections.ts'
 import { decodeTextFile } from '../../../engine/text/decode.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { findHeaderSkip, ONLY_FIRST_SPLIT } from '../../../protocols/mapreduce/streaming/splitHeader.ts'
 import type { FileShippedToTasks, StreamingJob } from '../../../protocols/mapreduce/streaming/streamingJob.ts'
 import { isPythonScript, linesOfPythonCode } from '../../../protocols/python/python2.ts'
 import { withForwardSlashes } from '../../platform.ts'
 import { isRegularFile, readStartOfFile } from './findProgram.ts'
 import type { StreamingInputFile } from './inputPaths.ts'
-import { readBytesOfSplit } from './splitReader.ts'
+import { readBytesOfSplit, type StreamingSplit } from './splitReader.ts'
 import { normalizeTaskPath, wordsOfCommand } from './workspace.ts'
 
 /** Returns one warning for each kind of input file that is not UTF-8 text. Reads only the start of each file. */
@@ -43,6 +44,24 @@ function describeEncoding(start: Buffer): string | undefined {
   if (!decoded.ok) return decoded.why
   if (decoded.encoding === 'UTF-16') return 'is encoded in UTF-16'
   return decoded.note === undefined ? undefined : 'is not valid UTF-8'
+}
+
+/** Reads only the mapper's source. The page runs the mapper again, but outside the sandbox that can have side effects. */
+export function findHeaderWarnings(
+  job: StreamingJob,
+  files: readonly FileShippedToTasks[],
+  splits: readonly StreamingSplit[],
+  folder: string,
+): string[] {
+  if (splits.every(({ offset }) => offset === 0)) return []
+  const words = wordsOfCommand(job.mapper).map(normalizeTaskPath)
+  return files.flatMap(({ path, name }) => {
+    if (!words.includes(name) || !isRegularFile(resolve(folder, path))) return []
+    const source = readStartOfFile(resolve(folder, path)).toString()
+    const statement = isPythonScript(name, source) ? findHeaderSkip(source) : undefined
+    if (statement === undefined) return []
+    return `${name} seems to skip a header with \`${statement}\`. ${ONLY_FIRST_SPLIT} The other map tasks would each lose a line of data. Recognize the header by its text, or ask for fewer splits with -D mapreduce.job.maps=1.`
+  })
 }
 
 const SHELL = /^(ba|da|k|z)?sh$/

@@ -1,11 +1,10 @@
 import { splitTextIntoLines } from '../../../engine/input/lineEndings.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { ONLY_FIRST_SPLIT } from '../../../protocols/mapreduce/streaming/splitHeader.ts'
 import { formatTaskName, type PythonTaskRun, type PythonTaskRunner, quoteLine } from './PythonTaskRunner.ts'
 
 /** The header check needs only the start of a few splits. */
 const MAX_PROBED = { splits: 4, lines: 20 } as const
-
-const ONLY_FIRST_SPLIT = 'Each map task reads one split, and only a file’s first split has the header.'
 
 export const splitIntoNonEmptyLines = (text: ByteString): ByteString[] =>
   splitTextIntoLines(text).filter((line) => line !== '')
