@@ -29,11 +29,13 @@ export function startPythonForJob(): PythonSession {
   onTestFinished(() => void child.stdin.end())
   const replies = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
   const send = (request: object) => void child.stdin.write(`${JSON.stringify(request)}\n`)
+  async function call(module: string, fn: string, argument: string): Promise<string> {
+    send({ module, fn, argument })
+    return (await replies.next()).value
+  }
   return {
     writeFiles: async (files) => send({ files }),
-    async call(module, fn, argument) {
-      send({ module, fn, argument })
-      return (await replies.next()).value
-    },
+    call,
+    callInterruptibly: call,
   }
 }

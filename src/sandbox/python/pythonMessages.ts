@@ -15,7 +15,7 @@ export interface PythonStartRequest extends Omit<PythonFiles, 'script'> {
 
 export type PythonWorkRequest =
   | { readonly files: Record<string, string> }
-  | { readonly module: string; readonly fn: string; readonly argument: string }
+  | { readonly module: string; readonly fn: string; readonly argument: string; readonly interruptAfterMs?: number }
 
 export type PythonFailureKind = 'memory' | 'output' | 'recursion' | 'crash'
 

@@ -12,6 +12,21 @@ export interface PythonSession {
   writeFiles(files: Record<string, string>): Promise<void>
   /** Imports a module from /clusterscope and calls `fn(argument)`. The user's code can forge the result. */
   call(module: string, fn: string, argument: string): Promise<string>
+  /**
+   * Like `call`, but the time limit first raises KeyboardInterrupt. If `fn` then returns promptly, the promise rejects
+   * with an `InterruptedCallError`.
+   */
+  callInterruptibly(module: string, fn: string, argument: string): Promise<string>
+}
+
+/** The call exceeded the time limit. It is a failure even if the program caught the interrupt and finished. */
+export class InterruptedCallError extends UserCodeError {
+  readonly partialResult: string
+
+  constructor(partialResult: string) {
+    super(FAILURE_MESSAGES.time)
+    this.partialResult = partialResult
+  }
 }
 
 export interface PythonSessionOptions {
@@ -21,6 +36,7 @@ export interface PythonSessionOptions {
 
 /** Only a browser that has ended the worker without notice takes this long. */
 const START_TIMEOUT_SECONDS = 120
+const INTERRUPT_GRACE_ms = 2000
 const SPARE_LIFETIME_MINUTES = 10
 
 interface StartingInterpreter {
@@ -87,16 +103,19 @@ function createSession(sandbox: PythonSandbox): PythonSession {
   let remainingMs = PYTHON_TIME_LIMIT_SECONDS * 1000
   let previous: Promise<unknown> = Promise.resolve()
 
-  async function send(request: PythonWorkRequest): Promise<string> {
+  async function send(request: PythonWorkRequest, isInterruptible: boolean): Promise<string> {
     const startedAt = performance.now()
-    const timer = closeAfter(sandbox, remainingMs, 'time')
-    const reply = await sandbox.request(request).finally(() => clearTimeout(timer))
+    const timer = closeAfter(sandbox, remainingMs + (isInterruptible ? INTERRUPT_GRACE_ms : 0), 'time')
+    const message = isInterruptible ? { ...request, interruptAfterMs: remainingMs } : request
+    const reply = await sandbox.request(message).finally(() => clearTimeout(timer))
     remainingMs -= performance.now() - startedAt
-    return readResult(sandbox, reply)
+    if (!isInterruptible || remainingMs > 0) return readResult(sandbox, reply)
+    if (typeof fieldsOf(reply).result !== 'string') throw new UserCodeError(FAILURE_MESSAGES.time)
+    throw new InterruptedCallError(readResult(sandbox, reply))
   }
 
-  function enqueue(request: PythonWorkRequest): Promise<string> {
-    const result = previous.then(() => send(request))
+  function enqueue(request: PythonWorkRequest, isInterruptible = false): Promise<string> {
+    const result = previous.then(() => send(request, isInterruptible))
     previous = result.catch(() => {})
     return result
   }
@@ -104,6 +123,7 @@ function createSession(sandbox: PythonSandbox): PythonSession {
   return {
     writeFiles: async (files) => void (await enqueue({ files })),
     call: (module, fn, argument) => enqueue({ module, fn, argument }),
+    callInterruptibly: (module, fn, argument) => enqueue({ module, fn, argument }, true),
   }
 }
 

@@ -6,7 +6,13 @@ import { info } from 'pyodide/pyodide-lock.json'
 import { MAX_EXCEPTION_MESSAGE_LENGTH } from '../limits.ts'
 import { PYTHON_OUTPUT_LIMIT_MB } from './pythonLimits.ts'
 import type { PythonStartRequest, PythonWorkerReply, PythonWorkRequest } from './pythonMessages.ts'
-import { limitFileWrites, limitPrinting, limitWasmMemory, removeWorkerCapabilities } from './restrictPythonWorker.ts'
+import {
+  interruptAfter,
+  limitFileWrites,
+  limitPrinting,
+  limitWasmMemory,
+  removeWorkerCapabilities,
+} from './restrictPythonWorker.ts'
 import setupSource from './session_setup.py?raw'
 
 const SETUP_MODULE = '_clusterscope_session'
@@ -47,8 +53,10 @@ async function serveSession(port: MessagePort, start: PythonStartRequest): Promi
   const serve: (request: string) => string = pyodide.pyimport(SETUP_MODULE).serve
 
   function answer(request: PythonWorkRequest): PythonWorkerReply {
+    const { interruptAfterMs, ...work } = { interruptAfterMs: undefined, ...request }
+    const cancelInterrupt = interruptAfterMs === undefined ? undefined : interruptAfter(pyodide, interruptAfterMs)
     try {
-      const text = serve(JSON.stringify(request))
+      const text = serve(JSON.stringify(work))
       if (isOutOfMemory() || text.startsWith('-MemoryError')) return { failure: 'memory' }
       if (text.startsWith('-')) return { exception: text.slice(1, MAX_EXCEPTION_MESSAGE_LENGTH) }
       return text.length > PYTHON_OUTPUT_LIMIT_MB * 2 ** 20 ? { failure: 'output' } : { result: text.slice(1) }
@@ -56,6 +64,8 @@ async function serveSession(port: MessagePort, start: PythonStartRequest): Promi
       if (isOutOfMemory()) return { failure: 'memory' }
       // Recursion through built-in functions can overflow the browser's stack before Python notices.
       return { failure: /call stack|recursion/i.test(String(error)) ? 'recursion' : 'crash' }
+    } finally {
+      cancelInterrupt?.()
     }
   }
 

@@ -80,3 +80,23 @@ export function limitPrinting(pyodide: PyodideAPI, onExceeded: () => void): void
   pyodide.setStdout({ write })
   pyodide.setStderr({ write })
 }
+
+const SIGINT = 2
+
+/** Raises KeyboardInterrupt once, after the given time. Returns a function that cancels the interrupt. */
+export function interruptAfter(pyodide: PyodideAPI, milliseconds: number): () => void {
+  let deadline = performance.now() + milliseconds
+  // Python polls element 0 and then clears it. A getter needs no second thread, and therefore no shared memory.
+  const buffer = {
+    get 0() {
+      if (performance.now() < deadline) return 0
+      deadline = Number.POSITIVE_INFINITY
+      return SIGINT
+    },
+    set 0(_cleared: number) {},
+  }
+  pyodide.setInterruptBuffer(buffer as unknown as Int32Array)
+  return () => {
+    deadline = Number.POSITIVE_INFINITY
+  }
+}

@@ -1,3 +1,4 @@
+import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { WRITTEN_FILE_LIMITS } from '../../../engine/scenario/writtenFiles.ts'
 import { sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { explainPysparkError } from '../../../protocols/spark/python/explainPysparkError.ts'
@@ -7,7 +8,7 @@ import {
   type PysparkRequest,
   parsePysparkReply,
 } from '../../../protocols/spark/python/pythonRequest.ts'
-import { type PythonSessionOptions, withPython } from '../../../sandbox/python/pythonSession.ts'
+import { InterruptedCallError, type PythonSessionOptions, withPython } from '../../../sandbox/python/pythonSession.ts'
 import writtenFilesSource from '../../../sandbox/python/written_files.py?raw'
 import type { SparkScenario } from '../typedRun.ts'
 import { listSparkInputFiles } from './programDraft.ts'
@@ -17,6 +18,13 @@ const RUNTIME_FILES = import.meta.glob<string>('../../../protocols/spark/python/
   import: 'default',
   eager: true,
 })
+
+/** Keeps the output and the files of a program that reached the time limit. */
+function parseInterruptedReply(thrown: unknown): PysparkReply {
+  if (!(thrown instanceof InterruptedCallError)) throw thrown
+  const reply = parsePysparkReply(thrown.partialResult)
+  return { ...reply, error: new UserCodeError(thrown.reason, { line: reply.error?.line ?? null }) }
+}
 
 /** Runs the scenario's Python program once, in Pyodide. Messages call the program `fileName`. */
 export function runPysparkInBrowser(
@@ -40,7 +48,9 @@ export function runPysparkInBrowser(
   ])
   return withPython(async (python) => {
     await python.writeFiles({ ...Object.fromEntries(files), '/clusterscope/written_files.py': writtenFilesSource })
-    const reply = parsePysparkReply(await python.call('record_program', 'record', formatPysparkRequest(request)))
+    const reply = await python
+      .callInterruptibly('record_program', 'record', formatPysparkRequest(request))
+      .then(parsePysparkReply, parseInterruptedReply)
     return { ...reply, error: reply.error && explainPysparkError(reply.error, fileName, request) }
   }, options)
 }

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 // Runs programs in Pyodide as the editor does.
 import { gzipSync } from 'node:zlib'
-import { loadPyodide } from 'pyodide'
+import { loadPyodide, type PyodideAPI } from 'pyodide'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { WRITTEN_FILE_LIMITS } from '../../../../src/engine/scenario/writtenFiles.ts'
 import { readProgramFiles } from '../../../../src/labs/spark/editor/readProgramFiles.ts'
@@ -13,11 +13,13 @@ import {
   parsePysparkReply,
 } from '../../../../src/protocols/spark/python/pythonRequest.ts'
 import { findRecordingProblem } from '../../../../src/protocols/spark/python/recording.ts'
+import { interruptAfter } from '../../../../src/sandbox/python/restrictPythonWorker.ts'
 import { ROOT } from '../../../docs/support/pages.ts'
 
+let pyodide: PyodideAPI
 let record: (request: string) => string
 beforeAll(async () => {
-  const pyodide = await loadPyodide()
+  pyodide = await loadPyodide()
   pyodide.mountNodeFS('/runtime', `${ROOT}src/protocols/spark/python/runtime`)
   pyodide.mountNodeFS('/sandbox', `${ROOT}src/sandbox/python`)
   record = pyodide.runPython(
@@ -108,4 +110,15 @@ test.for([
   ['sc.textFile("downloaded.csv")', /No input file matches/],
 ] as const)('the error of %s names its cause', ([source, reason]) => {
   expect(run(source).error).toMatchObject({ line: 1, reason: expect.stringMatching(reason) })
+})
+
+test('a program that is interrupted at the time limit keeps its output and its files', () => {
+  const program =
+    'print("started")\nopen("log.txt", "w").write("a")\n__import__("builtins").start_timer()\nwhile True: pass'
+  pyodide.pyimport('builtins').start_timer = () => void interruptAfter(pyodide, 200)
+  expect(run(program)).toMatchObject({
+    output: 'started\n',
+    writtenFiles: { files: [{ name: 'log.txt', text: 'a' }] },
+    error: { reason: 'KeyboardInterrupt' },
+  })
 })

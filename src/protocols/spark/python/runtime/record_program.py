@@ -174,7 +174,10 @@ def record(request_json: str) -> str:
             stack.enter_context(contextlib.redirect_stdout(output))
             stack.enter_context(contextlib.redirect_stderr(sys.stderr if has_terminal else output))
             execute(request['source'], path, request['arguments'])
-    except (Exception, SystemExit, OutputLimitExceeded) as error:
+    except (Exception, SystemExit, OutputLimitExceeded, KeyboardInterrupt) as error:
+        # In the page, the time limit raises KeyboardInterrupt. In a terminal, the user has pressed Ctrl+C.
+        if has_terminal and isinstance(error, KeyboardInterrupt):
+            raise
         reply['error'] = describe_error(error, path)
     reply.update(recorder.finish(), filesRead=application.files.paths_read)
     return json.dumps(reply)
