@@ -10,7 +10,7 @@ import {
   parseMrjobDescription,
 } from '../../protocols/mapreduce/mrjob/mrjobSteps.ts'
 import { StreamingTaskError } from '../../protocols/mapreduce/streaming/streamingResult.ts'
-import { describeChangesNeededForPython3 } from '../../protocols/python/python2.ts'
+import { explainPythonError } from '../../protocols/python/explainPythonError.ts'
 import { type CommandLine, findPython } from '../findPython.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
 import { isInstalledPackage, packageRootUrl } from '../portable/packageFiles.ts'
@@ -52,12 +52,13 @@ export function describeMrjobProgram(path: string, args: readonly string[]): Mrj
   if (description !== undefined) return description
   if (/^JobError: /m.test(stderr)) throw new UserCodeError(stderr.replace(/^JobError: /m, '').trim())
   const files = [...(stderr.match(/(?<=File ").*(?=", line)/g) ?? []).reverse(), path].filter(isRegularFile)
-  const python2 = files
-    .map((file) => describeChangesNeededForPython3(basename(file), readFileSync(file, 'utf8'), stderr))
-    .find((advice) => advice !== undefined)
+  const lastLine = stderr.trimEnd().split('\n').at(-1) ?? ''
+  const advice = files
+    .map((file) => explainPythonError({ name: basename(file), source: readFileSync(file, 'utf8'), error: lastLine }))
+    .find((text) => text !== undefined)
   const summary =
     status === 0
       ? `${name} exited before its job started, or it wrote to standard output without print().`
       : `${name} failed before its first task started.`
-  throw new StreamingTaskError([summary, stderr.trimEnd(), python2].filter(Boolean).join('\n'))
+  throw new StreamingTaskError([summary, stderr.trimEnd(), advice].filter(Boolean).join('\n'))
 }

@@ -115,6 +115,7 @@ describe('the verb mrjob', () => {
     [['def maper(self, _, line): pass'], [], 2, /Job has no steps/],
     [['def mapper(self, _, line): print line'], [], 1, /Python 2[\s\S]*Line 5: write print/],
     [['def mapper(self, _, line): yield xrange(1), 1'], [], 1, /Python 2[\s\S]*Line 5: write range/],
+    [['import absent_package'], [], 1, /Install the package that provides absent_package/],
     [['def mapper(self, _, line): yield line'], [], 1, /line 5[\s\S]*must yield a key and a value/],
     [['def mapper(self, _, line): yield 1, {2}'], [], 1, /line 5[\s\S]*JSONProtocol cannot write/],
     [['def mapper_init(self): open("trees.txt")'], [], 1, /line 5[\s\S]*add_file_arg or FILES/],
