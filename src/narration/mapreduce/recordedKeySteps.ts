@@ -64,7 +64,7 @@ function createPrerecordedJobKeySteps(scenario: Scenario): ScenarioKeyStep[] {
     {
       at: 'end',
       label: 'Output',
-      claim: `${isChain ? 'The last job' : 'The job'} has written *${count(totalLength(files), 'line')}* to ${count(files.length, 'output file')}, as your scripts produced them.`,
+      claim: `${isChain ? 'The last job' : 'The job'} has written *${count(totalLength(files), 'line')}* to ${count(files.length, 'output file')}.`,
       check: [{ path: 'properties.OutputIsRecordedOutput', equals: 'holds' }],
       question: 'Does the output change if a worker crashes during the map phase?',
     },

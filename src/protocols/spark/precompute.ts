@@ -72,7 +72,9 @@ export function createSparkResultPrecomputer(
       // All results are cached by now, so repeating the run is fast.
       const run = new ScenarioRun(getProtocol(), scenario)
       while (run.step());
-      return (sparkDriverOf(run.kernel).warnings ?? []).map(formatSparkWarning)
+      return (sparkDriverOf(run.kernel).warnings ?? []).map((warning) =>
+        formatSparkWarning(warning, (scenario.config as SparkConfig).program),
+      )
     },
     adopt(scenario, results, isPartial) {
       for (const entry of (results ?? []) as SparkMemoEntry[]) storeSparkMemoEntry(programOf(scenario), entry)

@@ -2,6 +2,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import { ascendingBy } from '../../engine/text/collections.ts'
 import type { Rdd, RddAction, SparkProgram, SparkRecords, SparkWarning } from './program/types.ts'
 import type { SparkProgramFailure } from './programFailure.ts'
+import { findNotebookPosition } from './python/notebook.ts'
 import { printedOutputOf } from './python/recording.ts'
 
 export const SPARK_DRIVER_ADDRESS = 'driver'
@@ -240,7 +241,10 @@ export function addSparkWarnings(driver: SparkDriverState, found: readonly Spark
   }
 }
 
-export const formatSparkWarning = ({ line, text }: SparkWarning): string => `Line ${line}: ${text}`
+export function formatSparkWarning({ line, text }: SparkWarning, program: string): string {
+  const position = findNotebookPosition(program, line)
+  return `${position ? `Cell ${position.cell}, line ${position.line}` : `Line ${line}`}: ${text}`
+}
 
 /** Returns the report of a task that its executor has finished, even if the driver does not know that yet. */
 export function findTaskReport(world: World<SparkNodeState>, task: SparkTask): TaskReport | undefined {

@@ -5,7 +5,8 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
-import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
+import { prerecordedOutputLines, splitAtFirstTab } from '../../../protocols/mapreduce/recorded/replay.ts'
+import { prerecordedJobOf, prerecordedJobsOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
@@ -77,7 +78,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
           Run the job
         </Button>
       )}
-      {hasJob && client.phase === 'done' && scenario && (
+      {hasJob && (recorded || client.phase === 'done') && scenario && (
         <Button
           onClick={() => {
             location.hash = `/mapreduce/result/${resultPathOf(scenario, world)}`
@@ -115,13 +116,15 @@ function needsNamedFiles(config: MapReduceConfig): boolean {
 
 /**
  * Returns the URL segment for the result page. A word count links to its input text, so that the page can show where
- * each word occurs. Any other job links to its output pairs.
+ * each word occurs. Any other job links to its output pairs. A recorded job's output is known at every step.
  */
 function resultPathOf(scenario: MapReduceScenario, world: World<MapReduceState>): string {
   if (isWordCountJob(scenario.config)) return urlSegmentForWordCountJob(scenario)
-  const pairs = readJobOutput(world).flatMap(({ reducer, pairs }) =>
-    pairs.map(([key, value]) => [reducer, key, value] as const),
-  )
+  const recorded = prerecordedJobsOf(scenario.config).at(-1)
+  const files = recorded
+    ? prerecordedOutputLines(recorded).map((lines, reducer) => ({ reducer, pairs: lines.map(splitAtFirstTab) }))
+    : readJobOutput(world)
+  const pairs = files.flatMap(({ reducer, pairs }) => pairs.map(([key, value]) => [reducer, key, value] as const))
   return urlSegmentForJobOutput(scenario.title, pairs)
 }
 

@@ -17,6 +17,7 @@ import type { JobDraftUpdater } from '../functions/jobDraft.ts'
 import own from './PythonJobEditor.module.css'
 import type { PythonScriptError } from './PythonScriptError.ts'
 import { createPythonScript, withPythonFields, withPythonProgram, withPythonScript } from './pythonDraft.ts'
+import { explainWaitForArguments } from './recognizePython.ts'
 
 const EXPLANATIONS = {
   mapper: 'Reads the input from sys.stdin. Prints a key, a tab and a value on each line.',
@@ -28,7 +29,8 @@ const PROGRAM_TEXTS = {
   mrjob: {
     heading: 'mrjob program',
     explanation: 'Each step runs as one MapReduce job.',
-    argumentsHint: 'The job’s own options, as on a command line. A file that a file option names is not used as input.',
+    argumentsHint:
+      'The job’s own options, as on a command line. A file after an option, as in --skip words.txt, is not job input.',
   },
   'MapReduce.py': {
     heading: 'Program for MapReduce.py',
@@ -49,6 +51,7 @@ export function PythonJobEditor({ job, error, edit }: PythonJobEditorProps) {
   const section = useRef<HTMLElement>(null)
   const { helpers } = job
   const isProgram = 'kind' in job
+  const whyWaiting = isProgram && error === undefined && explainWaitForArguments(job)
   const onChange = (fields: Partial<PythonJob & PythonProgram>, removed?: string) =>
     edit(
       (old) => (old.program ? { ...old, program: { ...old.program, ...fields } } : withPythonFields(old, fields)),
@@ -96,6 +99,11 @@ export function PythonJobEditor({ job, error, edit }: PythonJobEditorProps) {
               onChange={({ target }) => onChange({ arguments: target.value })}
             />
           </label>
+          {whyWaiting && (
+            <p className={styles.notice} role="status">
+              {whyWaiting}
+            </p>
+          )}
           <p id={`${headingId}-arguments`} className={styles.hint}>
             {PROGRAM_TEXTS[job.kind].argumentsHint}
           </p>

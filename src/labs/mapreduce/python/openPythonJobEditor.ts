@@ -7,7 +7,7 @@ import { jobDraftIdOf, loadJobDraftStore } from '../functions/jobDraftStorage.ts
 import { openJobEditor } from '../functions/OnDemandJobEditor.tsx'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { pythonSourceOf, withOpenedPythonFiles } from './pythonDraft.ts'
-import { findUnusedModules } from './recognizePython.ts'
+import { explainWaitForArguments, findUnusedModules } from './recognizePython.ts'
 
 /**
  * Opens the job editor of the open scenario in Python. Scripts that come with input files are a new job. Scripts alone
@@ -33,8 +33,7 @@ export async function openPythonJobEditor({ config }: MapReduceScenario, chosen:
   store.write(id, draft)
   const hasInput = (draft.files ?? unedited.isPython) !== undefined
   const { program, python } = draft
-  // Without its argument, a file that the program needs would become input.
-  const needsArguments = program?.arguments === '' && program.file.text.includes('add_file_arg')
+  const needsArguments = program !== undefined && explainWaitForArguments(program) !== undefined
   const isUnplaced = program === undefined && !python?.mapper.text
   openJobEditor(isUnplaced || (hasInput && !needsArguments) ? 'run' : 'edit')
 }

@@ -116,6 +116,12 @@ function planLibraryProgram(program: PythonProgram, input: readonly InputFileDra
   }
 }
 
+function describeUnsetOptions(names: readonly string[]): string | undefined {
+  if (names.length === 0) return undefined
+  const subject = names.length === 1 ? `The option ${names[0]} has` : `The options ${names.join(', ')} have`
+  return `${subject} no value. If the job needs a value, enter it in the field Arguments, as in ${names[0]} VALUE.`
+}
+
 async function planMrjobProgram(
   runner: PythonTaskRunner,
   given: PythonProgram,
@@ -124,16 +130,12 @@ async function planMrjobProgram(
   const { file, mappers, reducers } = given
   const args = splitShellWords(given.arguments)
   const refuse = (message: string, ...details: string[]) => new PythonScriptError(message, file.name, null, details)
-  const isMissingArguments = args.length === 0 && /add_(file|passthru)_arg/.test(file.text)
   const createCommand = (words: readonly string[], helpers: readonly InputFileDraft[], inputs: readonly string[]) => ({
     argv: [`${MRJOB_FOLDER}/${MRJOB_LAUNCHER}`, ...words],
     environment: {},
     files: [file, ...helpers],
     script: file,
     localCommand: formatShellCommand(['npx', 'clusterscope', 'mrjob', file.name, ...args, ...inputs]),
-    advice: isMissingArguments
-      ? 'The job has options. If it needs them, enter them in the field Arguments.'
-      : undefined,
   })
   const describe = createCommand([file.name, DESCRIBE_JOB_FLAG, ...args], given.helpers, namesOfItems(files))
   const description = parseMrjobDescription(decodeUtf8(await runner.ask(describe)))
@@ -174,6 +176,7 @@ async function planMrjobProgram(
     commandOf: (job, role, environment) => ({
       ...createCommand(job[role]?.argv.slice(1) ?? [], helpers, localInputs),
       environment,
+      advice: describeUnsetOptions(description.unsetOptions),
     }),
   }
 }

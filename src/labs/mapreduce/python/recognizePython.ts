@@ -76,3 +76,11 @@ export function findUnusedModules(job: PythonJob | PythonProgram): PythonJobFile
 
 export const describeUnusedModules = (job: PythonJob | PythonProgram): string[] =>
   findUnusedModules(job).map((helper) => `The job does not use ${helper.name}. ${describeUnplacedFile(helper)}`)
+
+/** Returns why a dropped program does not run at once. Without its argument, an option's file would become input. */
+export function explainWaitForArguments({ file, arguments: given }: PythonProgram): string | undefined {
+  if (given !== '' || !file.text.includes('add_file_arg')) return undefined
+  const declarations = file.text.matchAll(/^[^#\n]*?add_(?:file|passthru)_arg\(\s*(?:['"]-\w['"],\s*)?['"](-[\w-]+)/gm)
+  const names = Array.from(declarations, ([, name]) => name).join(', ')
+  return `This program has a file option, so it waits for your arguments. Enter them, then run the job.${names && ` The program’s options: ${names}.`}`
+}

@@ -55,7 +55,7 @@ const toScripts = ({ file, helpers, mappers, reducers }: PythonProgram): PythonJ
 })
 
 const ONE_SPLIT_NOTE =
-  'The mapper skips a header, so this job runs with Mappers set to 1. Hadoop and clusterscope streaming make 2 splits by default. Only the first split has the header, so the second map task would lose a line of data.'
+  'The mapper skips a header, so this job runs with Mappers set to 1. Hadoop makes 2 splits by default. Only the first split has the header, so the second map task would lose a line of data.'
 
 /** Runs a job that the user has just dropped. It gets one split for each file if the default splits lose data. */
 export async function recordDroppedPythonJob(

@@ -60,6 +60,14 @@ export function SparkStatePane() {
           <OutputFiles {...writtenFiles} />
         </section>
       )}
+      {driver.warnings && (
+        <section className={styles.section} data-program-warnings>
+          <h2>Warnings</h2>
+          {driver.warnings.map((warning, i) => (
+            <p key={i}>{formatSparkWarning(warning, scenario?.config.program ?? '')}</p>
+          ))}
+        </section>
+      )}
       <NodeInspector
         address={node}
         title={node === SPARK_DRIVER_ADDRESS ? 'Driver' : 'Executor'}
@@ -72,14 +80,6 @@ export function SparkStatePane() {
           <DriverFields {...driver} />
         )}
       </NodeInspector>
-      {driver.warnings && (
-        <section className={styles.section} data-program-warnings>
-          <h2>Warnings</h2>
-          {driver.warnings.map((warning, i) => (
-            <p key={i}>{formatSparkWarning(warning)}</p>
-          ))}
-        </section>
-      )}
       <ActionResults driver={driver} />
     </div>
   )

@@ -25,6 +25,8 @@ const mrjobDescriptionSchema = v.object({
   files: v.array(v.object({ path: v.string(), name: v.string() })),
   /** The arguments that are not options. */
   inputs: v.array(v.string()),
+  /** The job's own options that have neither an argument nor a default value. */
+  unsetOptions: v.array(v.string()),
   isQuiet: v.boolean(),
   /** The remaining fields are set by `--help`, `--scenario` and `--open`, unless the job declares these options itself. */
   help: v.nullable(v.string()),

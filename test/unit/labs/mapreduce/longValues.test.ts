@@ -63,6 +63,8 @@ test.each([
   ['["be or",[1,2]]', '[be or, [1, 2]]'],
   ['["","3","a,b","x]","null"," a"]', '["", "3", "a,b", "x]", "null", " a"]'],
   ['{"sum":3,"of":"a"}', '{sum: 3, of: a}'],
+  ['[3, "ash"]', '[3, "ash"]'],
+  ['["a b",1]', '[a b, 1]'],
   ['["not","closed"', '["not","closed"'],
   ['1,"a"', '1,"a"'],
 ])('the figure quotes only the ambiguous strings of a list: %s', (value, shown) => {

@@ -190,7 +190,8 @@ describe('homework that is dropped on the page', { tags: ['slow'] }, () => {
       withPets('reducer)\n', 'reducer)\n    job.execute([], mapper, reducer)'),
       /line 7: .* a second time.\nThe last/,
     ],
-    ['missing arguments', mrjobArguments, /keep.py, line 13.*\n.*field Arguments/],
+    ['missing arguments', mrjobArguments, /keep.py, line 13.*\nThe option --skip has no value/],
+    ['one missing argument', mrjobArguments, /The option --skip has no value/, { arguments: '--least 2' }],
     ['a missing file', mrjobArguments, /needs the file stop.txt/, { arguments: '--skip stop.txt' }],
   ])('the error for %s names the cause', async ([, texts, explanation, settings]) => {
     expect(await explanationOf(texts, settings)).toMatch(explanation)

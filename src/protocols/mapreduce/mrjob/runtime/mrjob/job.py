@@ -143,6 +143,7 @@ def describe_job(job: MRJob, steps: list[MRStep]) -> dict[str, object]:
         "partitioner": job.partitioner(),
         "files": [{"path": path.partition("#")[0], "name": name_in_task_folder(path)} for path in paths],
         "inputs": options.args,
+        "unsetOptions": job.arg_parser.list_unset_options(options),
         "isQuiet": getattr(options, "quiet", False) is True,
         "help": job.arg_parser.format_help() if options._help else None,
         "scenario": options._scenario,

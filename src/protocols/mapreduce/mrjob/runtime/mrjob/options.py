@@ -29,6 +29,7 @@ class JobArgumentParser(argparse.ArgumentParser):
         add("--step-num", type=int, default=0, help=argparse.SUPPRESS)
         for role in ROLES:
             add(f"--{role}", dest="_role", action="store_const", const=role, help=argparse.SUPPRESS)
+        self._built_in_actions = list(self._actions)
         # These values must exist even if the job replaces their options.
         self.set_defaults(**{action.dest: action.default for action in self._actions if action.dest.startswith("_")})
 
@@ -63,6 +64,10 @@ class JobArgumentParser(argparse.ArgumentParser):
                 setattr(options, destination, [name_in_task_folder(path) for path in value])
             elif value:
                 setattr(options, destination, name_in_task_folder(value))
+
+    def list_unset_options(self, options: argparse.Namespace) -> list[str]:
+        own = [action for action in self._actions if action.option_strings and action not in self._built_in_actions]
+        return [max(action.option_strings, key=len) for action in own if getattr(options, action.dest, None) is None]
 
     def list_files(self, options: argparse.Namespace) -> list[str]:
         values = [getattr(options, destination) for destination in self.file_destinations]
