@@ -70,23 +70,6 @@ export function PythonJobEditor({ job, error, edit }: PythonJobEditorProps) {
       </div>
       {isProgram && (
         <>
-          <ScriptField
-            label="program"
-            file={job.file}
-            error={error}
-            onChange={(text) => {
-              const file = { ...job.file, text }
-              edit((old) => withPythonProgram(old, file) ?? { ...old, program: { ...(old.program ?? job), file } })
-            }}
-            onRemove={() => {
-              edit((old) => withPythonFields(old, {}), 'Removed the program.')
-              section.current?.focus({ preventScroll: true })
-            }}
-          >
-            <p>
-              <b>{job.file.name}</b> {PROGRAM_TEXTS[job.kind].explanation}
-            </p>
-          </ScriptField>
           <label className={styles.labeled}>
             Arguments
             <input
@@ -107,6 +90,23 @@ export function PythonJobEditor({ job, error, edit }: PythonJobEditorProps) {
           <p id={`${headingId}-arguments`} className={styles.hint}>
             {PROGRAM_TEXTS[job.kind].argumentsHint}
           </p>
+          <ScriptField
+            label="program"
+            file={job.file}
+            error={error}
+            onChange={(text) => {
+              const file = { ...job.file, text }
+              edit((old) => withPythonProgram(old, file) ?? { ...old, program: { ...(old.program ?? job), file } })
+            }}
+            onRemove={() => {
+              edit((old) => withPythonFields(old, {}), 'Removed the program.')
+              section.current?.focus({ preventScroll: true })
+            }}
+          >
+            <p>
+              <b>{job.file.name}</b> {PROGRAM_TEXTS[job.kind].explanation}
+            </p>
+          </ScriptField>
         </>
       )}
       {!isProgram &&
