@@ -234,7 +234,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       [['rn', join50], /^.*"rn".*\brun\b.*\n$/],
       [
         ['constructor', join50],
-        /^.*run, trace, explain, check, shiviz, linearizable, wordcount, streaming, spark, experiment, .*page.*\n$/,
+        /^.*run, trace, explain, check, shiviz, linearizable, wordcount, streaming, mrjob, spark, experiment, .*page.*\n$/,
       ],
     ].map(([args, names]) => {
       const answer = cli(args)
@@ -247,7 +247,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
       ",
         "Unknown verb "rn". Did you mean run?
       ",
-        "Unknown verb "constructor". The verbs are run, trace, explain, check, shiviz, linearizable, wordcount, streaming, spark, experiment, lecture, problem, grade, page.
+        "Unknown verb "constructor". The verbs are run, trace, explain, check, shiviz, linearizable, wordcount, streaming, mrjob, spark, experiment, lecture, problem, grade, page.
       ",
       ]
     `)
