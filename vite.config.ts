@@ -3,18 +3,13 @@ import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
-import { breakpointsPlugin } from './scripts/breakpointsPlugin.ts'
 import { createChunkGroups } from './scripts/chunkGroups.ts'
 import { firstLoadPlugin } from './scripts/firstLoadPlugin.ts'
-import { katexFontsPlugin } from './scripts/katexFontsPlugin.ts'
-import { lectureOutlinesPlugin } from './scripts/lectureOutlinesPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
-import { omitModalMenusPlugin } from './scripts/omitModalMenusPlugin.ts'
-import { standalonePlayerPlugin } from './scripts/playerPlugin.ts'
 import { PYTHON_RUNTIME_FOLDER, pythonRuntimePlugin } from './scripts/python/plugin.ts'
-import { scenarioTextsPlugin } from './scripts/scenarioTextsPlugin.ts'
+import { singleFilePlugin } from './scripts/single-file/plugin.ts'
 import { sourcesHashPlugin } from './scripts/site-sources.mjs'
-import { thumbnailsPlugin } from './scripts/thumbnailsPlugin.ts'
+import { sourcePlugins } from './scripts/sourcePlugins.ts'
 import { STILL_PICTURES_FOLDER } from './src/app/first-load/routeFiles.ts'
 
 const LICENSES_FILE = 'licenses.txt'
@@ -76,18 +71,13 @@ export default defineConfig({
   base: './',
   plugins: [
     react(),
-    breakpointsPlugin(),
-    katexFontsPlugin(),
+    ...sourcePlugins(),
     strictContentSecurityPolicy(),
-    scenarioTextsPlugin(),
-    thumbnailsPlugin(),
     firstLoadPlugin(),
-    lectureOutlinesPlugin(),
-    omitModalMenusPlugin(),
     manual(),
     pythonRuntimePlugin(LICENSES_FILE),
     serviceWorkerLicenses(),
-    standalonePlayerPlugin(['LICENSES', 'OFL'].map((name) => readFileSync(`public/fonts/${name}.txt`, 'utf8'))),
+    singleFilePlugin(),
     VitePWA({
       // A new version waits until the user accepts it, so the page never reloads in the middle of a lecture.
       registerType: 'prompt',

@@ -1,3 +1,4 @@
+import { gunzipSync } from 'node:zlib'
 import { type Page, test } from '@playwright/test'
 import { installPythonModule, runPythonInPage } from '../support/pythonInPage.ts'
 import { pythonFailures } from './locators/python.ts'
@@ -49,7 +50,8 @@ test('a failed Python run ends with a message, and the next run works', async ({
   expect(await run('result = "é😀".upper()')).toBe('É😀')
 })
 
-test('the license file lists Pyodide, and the player does not contain it', async ({ request }) => {
+test('the license file lists Pyodide, and the single file does not contain it', async ({ request }) => {
   expect(await (await request.get('./licenses.txt')).text()).toMatch(/^## pyodide/m)
-  expect(await (await request.get('./player.html')).text()).not.toMatch(/loadPyodide|sandbox\.html/)
+  const [, app = ''] = /id="app"[^>]*>([^<]+)/.exec(await (await request.get('./clusterscope.html')).text()) ?? []
+  expect(/loadPyodide|sandbox\.html/.test(gunzipSync(Buffer.from(app, 'base64')).toString())).toBe(false)
 })

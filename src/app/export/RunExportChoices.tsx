@@ -7,6 +7,7 @@ import { usePlayer } from '../../store/player/player.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { testCausesOfMainRun } from '../../store/session/testCauses.ts'
 import { handlePasteIntoIntegerField } from '../../ui/controls/pasteHandlers.ts'
+import { loadSingleFileHtml } from '../standalone/singleFileHtml.ts'
 import { createStandaloneHtml } from '../standalone/standaloneRun.ts'
 import {
   captureAnimationFrames,
@@ -33,15 +34,11 @@ const htmlFormat = (opened: LoadedRun): ExportFormat => ({
   make: async () => {
     const { steppingMode } = usePlayer.getState()
     await testCausesOfMainRun()
-    return [createStandaloneHtml(await loadPlayer(), prepareScenarioForExport(opened), opened.cursor, steppingMode)]
+    return [
+      createStandaloneHtml(await loadSingleFileHtml(), prepareScenarioForExport(opened), opened.cursor, steppingMode),
+    ]
   },
 })
-
-async function loadPlayer(): Promise<string> {
-  const response = await fetch('player.html').catch(() => undefined)
-  if (!response?.ok) throw new Error('the player could not be loaded. Check your connection, then try again.')
-  return response.text()
-}
 
 const gifFormat = (opened: LoadedRun, from: number, to: number): ExportFormat => ({
   label: 'GIF',

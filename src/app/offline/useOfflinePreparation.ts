@@ -6,7 +6,7 @@ let hasStarted = false
 /** Prepares offline use once the first page is on screen and the browser is idle. */
 export function useOfflinePreparation(isWanted: boolean): void {
   useEffect(() => {
-    if (!isWanted || hasStarted) return
+    if (import.meta.env.IS_SINGLE_FILE || !isWanted || hasStarted) return
     hasStarted = true
     void whenFirstPageIsShown()
       .then(whenIdle)

@@ -1,6 +1,6 @@
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import type { SteppingMode } from '../../store/player/stops.ts'
-import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
+import { readContent, withContent } from './singleFileHtml.ts'
 
 /** The run data stored in an exported HTML file. */
 export interface StandaloneRun {
@@ -14,16 +14,9 @@ export interface StandaloneRun {
   readonly pace: SteppingMode
 }
 
-/** The opening tag of the element that holds the run data. The element is empty in `player.html`. */
-const RUN_SCRIPT_TAG = '<script type="application/json" id="run">'
-
-/**
- * Returns a single HTML page that contains the player and a run.
- *
- * @param playerHtml the contents of `player.html`.
- */
+/** Returns the single file with a run, which it shows as an embedded page does. */
 export function createStandaloneHtml(
-  playerHtml: string,
+  singleFileHtml: string,
   scenario: Scenario,
   step: number,
   pace: SteppingMode = 'events',
@@ -31,14 +24,11 @@ export function createStandaloneHtml(
   // Drop `basedOn`, because the exported page cannot load the original scenario file.
   const { basedOn: _, ...document } = toScenarioDocument(scenario)
   const run: StandaloneRun = { scenario: document, files: scenario.files, step, pace }
-  const title = escapeHtmlText(scenario.title)
-  return playerHtml
-    .replace(/(?<=<title>)[^<]*/, () => title || 'Clusterscope')
-    .replace(RUN_SCRIPT_TAG, () => RUN_SCRIPT_TAG + toScriptSafeJson(run))
+  return withContent(singleFileHtml.replace('<html', '<html data-embed'), 'run', scenario.title, run)
 }
 
 /** Returns the run stored in this page, or undefined if there is none. */
 export function readStandaloneRun(): StandaloneRun | undefined {
-  const text = document.getElementById('run')?.textContent
+  const text = readContent('run')
   return text ? (JSON.parse(text) as StandaloneRun) : undefined
 }

@@ -135,8 +135,10 @@ export async function withPython<T>(
   work: (python: PythonSession) => Promise<T>,
   { signal = new AbortController().signal, onProgress }: PythonSessionOptions = {},
 ): Promise<T> {
-  if (import.meta.env.IS_STANDALONE_PLAYER) {
-    throw new UserCodeError('An exported HTML file cannot run Python. Open the run in Clusterscope to change the code.')
+  if (import.meta.env.IS_SINGLE_FILE) {
+    throw new UserCodeError(
+      'This single HTML file does not include Python. Use JavaScript, or run your Python code in a hosted copy of Clusterscope or on the command line.',
+    )
   }
   onProgress?.({ text: 'Starting Python…', fraction: null })
   files ??= await downloadPython(signal, (fraction) => onProgress?.({ text: 'Downloading Python…', fraction })).catch(

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { createStandaloneHtml, readStandaloneRun } from '../../../src/app/standalone/standaloneRun.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 
-const PLAYER = '<title>Clusterscope</title><script type="application/json" id="run"></script><p>after</p>'
+const PLAYER = '<title>Clusterscope</title><noscript></noscript><p>after</p>'
 
 test('user text is escaped in the exported page of a run', () => {
   const title = '</title></script><!--<script>alert(1)</script> $& \u2028\u2029 &lt;'

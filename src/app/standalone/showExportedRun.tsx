@@ -13,8 +13,6 @@ import { MinimalRunPage } from '../embed/MinimalRunPage.tsx'
 import { openScenario } from '../routing/openScenario.ts'
 import { Logo } from '../shell/Logo.tsx'
 import { readStandaloneRun } from './standaloneRun.ts'
-import '../styles/tokens.css'
-import '../styles/base.css'
 
 const PRODUCT_NAME = (
   <p className={styles.home}>

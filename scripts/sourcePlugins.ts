@@ -1,0 +1,17 @@
+import type { Plugin } from 'vite'
+import { breakpointsPlugin } from './breakpointsPlugin.ts'
+import { katexFontsPlugin } from './katexFontsPlugin.ts'
+import { lectureOutlinesPlugin } from './lectureOutlinesPlugin.ts'
+import { omitModalMenusPlugin } from './omitModalMenusPlugin.ts'
+import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
+import { thumbnailsPlugin } from './thumbnailsPlugin.ts'
+
+/** The plugins that the app's source needs, in the site and in the single file. */
+export const sourcePlugins = (): Plugin[] => [
+  breakpointsPlugin(),
+  katexFontsPlugin(),
+  scenarioTextsPlugin(),
+  thumbnailsPlugin(),
+  lectureOutlinesPlugin(),
+  omitModalMenusPlugin(),
+]

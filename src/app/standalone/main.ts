@@ -1,0 +1,15 @@
+// The entry of the single file. The same script runs the app, an exported run and every worker.
+import workers from 'virtual:bundled-workers'
+import '../styles/tokens.css'
+import '../styles/base.css'
+import './bundledWorker.ts'
+import { serveBundledFiles } from './serveBundledFiles.ts'
+import { readContent } from './singleFileHtml.ts'
+
+function start(): Promise<unknown> | undefined {
+  if (typeof document === 'undefined') return workers[self.name]?.()
+  return readContent('run') === undefined ? import('../main.tsx') : import('./showExportedRun.tsx')
+}
+
+serveBundledFiles()
+start()?.catch(reportError)

@@ -1,0 +1,12 @@
+const fetchDataUrl = globalThis.fetch.bind(globalThis)
+
+/** Makes `fetch` answer from the files inside the single file, which sends no request. */
+export function serveBundledFiles(): void {
+  globalThis.fetch = async (request) => {
+    const url = request instanceof Request ? request.url : request.toString()
+    if (url.startsWith('data:')) return fetchDataUrl(url)
+    const { default: files } = await import('virtual:bundled-files')
+    const text = files.get(url.split('/').slice(-2).join('/'))
+    return new Response(text, { status: text === undefined ? 404 : 200 })
+  }
+}

@@ -1,0 +1,73 @@
+import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
+
+/** The name of the whole app as one HTML file, relative to the site. */
+export const SINGLE_FILE_NAME = 'clusterscope.html'
+
+/** The parts of the single file that the build creates. Each is safe to insert into the page as it is. */
+interface SingleFileParts {
+  readonly policy: string
+  /** A data URL. */
+  readonly icon: string
+  readonly style: string
+  /** The app's script, compressed with gzip and encoded as Base64. */
+  readonly app: string
+  /** The script that unpacks and starts the app. */
+  readonly loader: string
+  readonly licenses: string
+}
+
+/** A file opens on the content that it holds. The kind is the id of the element that holds the content. */
+type ContentKind = 'run' | 'lecture'
+
+export const formatSingleFileHtml = ({ policy, icon, style, app, loader, licenses }: SingleFileParts): string =>
+  `<!doctype html>
+<html lang="en">
+<head>
+<meta charset="utf-8">
+<meta id="policy" http-equiv="Content-Security-Policy" content="${policy}">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<meta name="color-scheme" content="light dark">
+<title>Clusterscope</title>
+<link id="icon" rel="icon" href="${icon}">
+<style id="style">${style}</style>
+</head>
+<body>
+<div id="root"></div>
+<noscript>Clusterscope runs its simulations in the browser and needs JavaScript.</noscript>
+<script id="licenses" type="text/plain">${licenses}</script>
+<script id="app" type="application/gzip">${app}</script>
+<script id="loader">${loader}</script>
+</body>
+</html>
+`
+
+const textOf = (id: string): string => document.getElementById(id)?.textContent ?? ''
+const attributeOf = (id: string, name: string): string => document.getElementById(id)?.getAttribute(name) ?? ''
+
+/** Returns the single file without content. A page from the disk cannot fetch itself, so it copies its own parts. */
+export async function loadSingleFileHtml(): Promise<string> {
+  if (import.meta.env.IS_SINGLE_FILE)
+    return formatSingleFileHtml({
+      policy: attributeOf('policy', 'content'),
+      icon: attributeOf('icon', 'href'),
+      style: textOf('style'),
+      app: textOf('app'),
+      loader: textOf('loader'),
+      licenses: textOf('licenses'),
+    })
+  const response = await fetch(SINGLE_FILE_NAME).catch(() => undefined)
+  if (!response?.ok) throw new Error('the app could not be loaded. Check your connection, then try again.')
+  return response.text()
+}
+
+/** Returns the single file with content that it opens on. */
+export const withContent = (html: string, kind: ContentKind, title: string, content: unknown): string =>
+  html
+    .replace(/(?<=<title>)[^<]*/, () => escapeHtmlText(title) || 'Clusterscope')
+    .replace(
+      '<noscript>',
+      (tag) => `<script id="${kind}" type="application/json">${toScriptSafeJson(content)}</script>\n${tag}`,
+    )
+
+/** Returns the JSON text of this page's content, or undefined if the page has no content of that kind. */
+export const readContent = (kind: ContentKind): string | undefined => textOf(kind) || undefined
