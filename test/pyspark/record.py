@@ -1,6 +1,6 @@
 """Runs the Spark lab's programs in real PySpark, and writes the results to recorded.json.
 
-The programs are the Python blocks of docs/spark.md (the lessons) and of programs.md (special cases). pyspark.test.ts
+The programs are the Python blocks of lessons.md (the lessons) and of programs.md (special cases). pyspark.test.ts
 compares the lab with recorded.json, so the tests do not need PySpark. After you change a program or its input, install
 Java 17 and micromamba (or conda), and run these commands:
 
@@ -103,7 +103,7 @@ def fingerprint(*texts):
 
 
 def record_lessons(log):
-    page = (ROOT / 'docs/spark.md').read_text()
+    page = (FOLDER / 'lessons.md').read_text()
     for path in sorted((ROOT / 'public/scenarios').glob('spark-*.json')):
         config = json.loads(path.read_text())['config']
         files = config['input']['files']

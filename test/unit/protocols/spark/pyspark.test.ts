@@ -47,9 +47,11 @@ function expectSameAsSpark(scenario: Scenario, { actions, scala = actions }): vo
 }
 
 describe.each(publicScenarioNames.filter((name) => name.startsWith('spark-')))('the lesson %s', (name) => {
-  test('has the program and input that were recorded, and the manual shows the Python code that ran', () => {
+  test('has the program, the Python code and the input that were recorded', () => {
     const { program, input } = publicScenario(name).config
-    const python = samplesOf(readPage('docs/spark.md')).find(({ attributes }) => attributes.title === `${name}.py`)
+    const python = samplesOf(readPage('test/pyspark/lessons.md')).find(
+      ({ attributes }) => attributes.title === `${name}.py`,
+    )
     const fingerprint = fingerprintOf(program, python?.text ?? '', ...input.files.map(({ text }) => text))
     expect(fingerprint, 'Run test/pyspark/record.py again').toBe(real.lessons[name]?.fingerprint)
   })

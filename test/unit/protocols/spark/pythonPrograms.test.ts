@@ -179,8 +179,10 @@ describe.each(publicScenarioNames.filter((name) => name.startsWith('spark-')))('
   const python = SPARK_LESSONS_IN_PYTHON[name]
   const { config } = publicScenario(name)
 
-  test('is the program of the manual, which ran in real PySpark', () => {
-    const sample = samplesOf(readPage('docs/spark.md')).find(({ attributes }) => attributes.title === `${name}.py`)
+  test('is the program that ran in real PySpark', () => {
+    const sample = samplesOf(readPage('test/pyspark/lessons.md')).find(
+      ({ attributes }) => attributes.title === `${name}.py`,
+    )
     expect(python.trim()).toBe(sample?.text)
     expect([python, config.program].map(detectSparkProgramLanguage)).toEqual(['python', 'javascript'])
   })
