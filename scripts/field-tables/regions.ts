@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { formatActionTable } from './actionTable.ts'
 import { fieldRows, formatFieldTable } from './fieldTable.ts'
+import { formatGlossary } from './glossary.ts'
 import { code, codeList, formatProse, formatTable } from './markdown.ts'
 import { listScenarioRegions } from './scenarioTables.ts'
 import {
@@ -14,6 +15,7 @@ import {
   readLectureSchema,
   type Schema,
 } from './schema.ts'
+import { formatShowKeyTable } from './showKeyTable.ts'
 
 const KEY_STEP_FIELDS = ['beats']
 const CHALLENGE_FIELDS = ['goal', 'allowed', 'hints', 'solution']
@@ -50,6 +52,8 @@ export function generateRegions(root: Schema): Map<string, string> {
     ...topics,
     ...lectureRegions(),
     ...listScenarioRegions(),
+    ['show keys', formatShowKeyTable()],
+    ['glossary', formatGlossary()],
   ])
 }
 

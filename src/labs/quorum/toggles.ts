@@ -22,3 +22,11 @@ export type QuorumToggles = Readonly<Record<(typeof QUORUM_TOGGLES)[number]['nam
 export const DEFAULT_QUORUM_TOGGLES = Object.fromEntries(
   QUORUM_TOGGLES.map(({ name, on }) => [name, on]),
 ) as QuorumToggles
+
+/** Only the screen with the sliders has these toggles, so the figure's menu does not list them. */
+export const TRADEOFFS_TOGGLE = { name: 'tradeoffs', label: 'Questions and map beside the sliders', on: true } as const
+export const CART_TOGGLE = {
+  name: 'cart',
+  label: 'Names of the shopping cart example, with the sliders',
+  on: false,
+} as const

@@ -9,12 +9,13 @@ import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
-import { listThreadsPanelToggles, ThreadsStage } from './components/ThreadsStage.tsx'
+import { ThreadsStage } from './components/ThreadsStage.tsx'
 import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
 import { InterleavingsPane, ThreadsCodePane, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
 import { ThreadsParameters } from './panes/ThreadsParameters.tsx'
 import { ThreadsStatePane } from './panes/ThreadsStatePane.tsx'
+import { listThreadsPanelToggles } from './toggles.ts'
 
 const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossaryTerms }
 

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useView } from '../../store/view.ts'
+import type { PageToggleName } from './pageToggles.ts'
 
 /** Whether the lecturer has opened the settings in presenter mode. */
 export const useIsChangingSettings = (): boolean => useView((view) => view.isChangingSettings === true)
@@ -10,7 +11,7 @@ export const useIsChangingSettings = (): boolean => useView((view) => view.isCha
  * the screen does not mention is undefined, so the page uses its own default. A task asks for the `controls`,
  * and so does a lecturer who opens the settings.
  */
-export function useScreenToggles(): Readonly<Record<string, boolean | undefined>> {
+export function useScreenToggles(): Readonly<Partial<Record<PageToggleName, boolean>>> {
   const show = useCurrentLectureStopStore(
     ({ page, fixedToggles }) => page?.keySteps[page.currentIndex]?.show ?? fixedToggles,
   )

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { DOCS_FOLDER, fillRegions, pageNames, regionNames } from '../../../scripts/field-tables/pages.ts'
 import { generateRegions } from '../../../scripts/field-tables/regions.ts'
@@ -32,6 +32,23 @@ test('the MapReduce and HDFS tables together have a row for every field and acti
     .join('\n')
   const names = [...fieldNames(fieldOf(lab, 'config')), ...actionsOf(lab).map(actionName)]
   expect(names.filter((name) => !tables.includes(`\n| \`${name}\` |`))).toEqual([])
+})
+
+test('the table of `show` keys has every key that a built-in lecture or scenario uses', () => {
+  const used = new Set<string>()
+  for (const folder of ['lectures', 'scenarios'].map((name) => new URL(`../../../public/${name}/`, import.meta.url))) {
+    for (const file of readdirSync(folder).filter((name) => name.endsWith('.json'))) {
+      JSON.parse(readFileSync(new URL(file, folder), 'utf8'), (field, value) => {
+        if (field === 'show') for (const key of Object.keys(value)) used.add(key)
+        return value
+      })
+    }
+  }
+  const keysOfEveryLab = ['pseudocode', 'table', 'controls']
+  const isListed = (key: string) =>
+    keysOfEveryLab.includes(key) || regions.get('show keys')?.includes(`\n| \`${key}\` |`)
+  expect(used.size).toBeGreaterThan(50)
+  expect([...used].filter((key) => !isListed(key))).toEqual([])
 })
 
 test('a missing end marker is an error, so handwritten text is not overwritten', () => {

@@ -17,6 +17,7 @@ import {
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
+import { OTHER_ACTIONS_TOGGLE } from '../model/ringToggles.ts'
 import type { ChordFrame, ChordScenario } from '../typedRun.ts'
 import styles from './ChordActionBar.module.css'
 
@@ -41,7 +42,7 @@ export function ChordActionBar({ scenario, frame, selected }: ChordActionBarProp
   const latest = findLatestLookup(frame) as ChordOperation | undefined
   const routing = latest?.routing ?? config.routing
   // A task about lookups can hide every choice except the key. Its field is always open, because a popup would cover the table.
-  const isLookupOnly = task?.show?.otherActions === false
+  const isLookupOnly = task?.show?.[OTHER_ACTIONS_TOGGLE.name] === false
   if (isLookupOnly && latest)
     return (
       <form

@@ -29,6 +29,9 @@ const toggle = <Name extends string>(name: Name, label: string, on: boolean): Fi
   on,
 })
 
+/** Only a task can switch off this part of the action bar, so the figure's menu does not list it. */
+export const OTHER_ACTIONS_TOGGLE = toggle('otherActions', 'In a task, the actions other than a lookup', true)
+
 /**
  * Returns the figure's toggles in display order. It has the finger table only if lookups use fingers.
  * It has the successor lists only if each node keeps several successors.

@@ -14,7 +14,7 @@ import { JOB_FIGURE_TOGGLES } from '../model/toggles.ts'
 import type { MapReduceRun, MapReduceScenario } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 
-const HDFS_FIGURE_TOGGLES = [
+export const HDFS_FIGURE_TOGGLES = [
   { name: 'client', label: 'Client', on: true },
   { name: 'files', label: 'Files and their blocks', on: true },
   { name: 'highlight', label: 'Highlight the current blocks', on: true },
@@ -32,18 +32,23 @@ const HDFS_FIGURE_TOGGLES = [
   { name: 'disks', label: 'Disk usage', on: true },
 ] as const
 
+/** The labels of the toggles whose default depends on the run. */
+export const RUN_DEPENDENT_LABELS = {
+  nodes: 'Nodes and control messages',
+  machines: 'HDFS blocks',
+  heartbeats: 'Heartbeats',
+  daemons: 'Daemons',
+} as const
+
 type StageToggle = FigureToggle<
   | (typeof HDFS_FIGURE_TOGGLES)[number]['name']
   | (typeof JOB_FIGURE_TOGGLES)[number]['name']
-  | 'nodes'
-  | 'machines'
+  | keyof typeof RUN_DEPENDENT_LABELS
   | 'workers'
-  | 'heartbeats'
-  | 'daemons'
   | DiagramToggleName
 >
 
-const MACHINES_TOGGLE: StageToggle = { name: 'workers', label: 'Machines', on: false }
+export const MACHINES_TOGGLE: StageToggle = { name: 'workers', label: 'Machines', on: false }
 
 interface ShownToggles {
   readonly toggles: readonly StageToggle[]
@@ -96,15 +101,15 @@ function selectToggles(
   const diagrams = (showsHdfs: boolean) => (scenario ? listDiagramToggles(scenario, showsHdfs) : [])
   const machines: StageToggle = {
     name: 'machines',
-    label: 'HDFS blocks',
+    label: RUN_DEPENDENT_LABELS.machines,
     on: (builtIn ?? scenario?.basedOn) === CLUSTER_SCENARIO,
   }
   if (!hasJob || (chosen ?? machines.on)) {
     const toggles: StageToggle[] = [
       ...(hasJob ? [machines, MACHINES_TOGGLE] : []),
       ...HDFS_FIGURE_TOGGLES,
-      { name: 'heartbeats', label: 'Heartbeats', on: !hasJob && hasFault },
-      { name: 'daemons', label: 'Daemons', on: hasJob },
+      { name: 'heartbeats', label: RUN_DEPENDENT_LABELS.heartbeats, on: !hasJob && hasFault },
+      { name: 'daemons', label: RUN_DEPENDENT_LABELS.daemons, on: hasJob },
       ...diagrams(true),
     ]
     return { toggles, showsHdfs: true }
@@ -116,7 +121,7 @@ function selectToggles(
     (scenario?.beats ?? []).some((beat) => subjectsOfKeyStep('mapreduce', beat).nodes?.includes(MAPREDUCE_MASTER))
   return {
     toggles: [
-      { name: 'nodes', label: 'Nodes and control messages', on },
+      { name: 'nodes', label: RUN_DEPENDENT_LABELS.nodes, on },
       ...JOB_FIGURE_TOGGLES,
       MACHINES_TOGGLE,
       machines,

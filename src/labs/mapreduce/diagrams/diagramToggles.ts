@@ -5,7 +5,7 @@ import type { MapReduceScenario } from '../typedRun.ts'
 import { canDrawExecutionOverview } from './executionSteps.ts'
 
 /** The diagrams that can replace the figure. A key step selects a diagram by naming it in its `show` field. */
-const DIAGRAM_LABELS = {
+export const DIAGRAM_LABELS = {
   overview: 'Execution overview diagram',
   schedule: 'Task schedule diagram',
   cluster: 'Cluster diagram',

@@ -8,6 +8,7 @@ import {
   quorumCalculatorUrlCodec,
   withQuorumParameters,
 } from '../pages/explore/exploreSettings.ts'
+import { CART_TOGGLE, TRADEOFFS_TOGGLE } from '../toggles.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { QuorumTradeoffView } from './QuorumTradeoffView.tsx'
 import { openAndPlayWorstCase, playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliderRun.ts'
@@ -18,8 +19,8 @@ const SIZE_NAMES = ['n', 'w', 'r'] as const
 /** The first screen of the lab. The open run stores N, W and R, so a link and Undo include them. */
 export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
   const opened = useQuorumRun()
-  const names = useView(({ toggles }) => (toggles.cart ? SHOPPING_CART_NAMES : undefined))
-  const showsTradeoffs = useView(({ toggles }) => toggles.tradeoffs ?? true)
+  const names = useView(({ toggles }) => (toggles[CART_TOGGLE.name] ? SHOPPING_CART_NAMES : undefined))
+  const showsTradeoffs = useView(({ toggles }) => toggles[TRADEOFFS_TOGGLE.name] ?? TRADEOFFS_TOGGLE.on)
   const [details, setDetails] = useState(quorumCalculatorUrlCodec.defaults)
   if (opened === undefined) return null
   const { n, w, r } = opened.scenario.config

@@ -17,19 +17,10 @@ import { InterleavingList } from '../interleavings/InterleavingList.tsx'
 import { describeThreadStatus, formatSharedObjectValue, formatThreadLocals } from '../model/threadsViewModel.ts'
 import { buildThreadsScene } from '../scene.ts'
 import { buildThreadMenu, runNextLineOfThread, scheduleThreadsRandomly } from '../scheduling.ts'
+import { listThreadsPanelToggles } from '../toggles.ts'
 import { useThreadsRun } from '../typedRun.ts'
 import { ExecutedLinesList } from './ExecutedLinesList.tsx'
 import { ThreadsFigure } from './ThreadsFigure.tsx'
-
-/**
- * Returns the toggles for the side panel. The panel lists either the lines run so far or all interleavings. The list of
- * interleavings reveals the result, so its toggle is on by default only if `showsInterleavings` is true.
- */
-export const listThreadsPanelToggles = (showsInterleavings: boolean) =>
-  [
-    { name: 'trace', label: 'Lines run so far', on: true },
-    { name: 'orders', label: 'All interleavings', on: showsInterleavings },
-  ] as const
 
 /** Draws the threads, next to either the lines that they have run or all interleavings of the program. */
 export function ThreadsStage() {
