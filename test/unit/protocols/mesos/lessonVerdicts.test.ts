@@ -9,7 +9,7 @@ const ALL_HOLD = { NoAgentOverCapacity: 'holds', OneOfferAtATime: 'holds', Books
 /** The search does not answer offers for the user, so it cannot tell whether the user's tasks start. */
 const WAITS_FOR_USER = { ...ALL_HOLD, EveryTaskRuns: 'user' }
 
-/** The verdicts from the first offer on. docs/model-checking.md lists the scenarios without a verdict. */
+/** The verdicts from the first offer on. The larger scenarios get no quick verdict. */
 const VERDICTS = {
   'mesos-two-frameworks': ALL_HOLD,
   'mesos-drf-contended': ALL_HOLD,
