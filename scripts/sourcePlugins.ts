@@ -3,6 +3,7 @@ import { breakpointsPlugin } from './breakpointsPlugin.ts'
 import { katexFontsPlugin } from './katexFontsPlugin.ts'
 import { lectureOutlinesPlugin } from './lectureOutlinesPlugin.ts'
 import { omitModalMenusPlugin } from './omitModalMenusPlugin.ts'
+import { packageVersionPlugin } from './packageVersionPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 import { thumbnailsPlugin } from './thumbnailsPlugin.ts'
 
@@ -14,4 +15,5 @@ export const sourcePlugins = (): Plugin[] => [
   thumbnailsPlugin(),
   lectureOutlinesPlugin(),
   omitModalMenusPlugin(),
+  packageVersionPlugin(),
 ]

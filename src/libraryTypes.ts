@@ -281,7 +281,7 @@ export interface StudentGrade {
   readonly max: number
   readonly items: readonly ItemGrade[]
   readonly file: string
-  /** The parts of the file that did not count, such as a `score` field or the answer to a deleted item. */
+  /** Remarks on the file: parts that did not count, such as a `score` field, or that another version wrote it. */
   readonly notes?: readonly string[]
 }
 

@@ -3,6 +3,7 @@ import { isObject } from '../engine/scenario/schemaHelpers.ts'
 import { decodeTextFile } from '../engine/text/decode.ts'
 import { fieldsOf } from '../engine/text/fields.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
+import { APP_VERSION } from '../engine/version.ts'
 import { HAND_IN_SCHEMA_VERSION, type HandIn, MAX_STUDENT_ID_LENGTH } from './handIn.ts'
 
 export const MAX_HAND_IN_BYTES = 1_000_000
@@ -31,7 +32,7 @@ export function parseHandIn(content: Uint8Array | string): ParsedHandIn {
 }
 
 function validateHandIn(document: unknown): ParsedHandIn {
-  const { schema, assignment, student, answers, ...others } = fieldsOf(document)
+  const { schema, version, assignment, student, answers, ...others } = fieldsOf(document)
   if (schema !== HAND_IN_SCHEMA_VERSION) return refuse(explainWrongSchema(typeof schema === 'string' ? schema : ''))
   if (typeof assignment !== 'string') return refuse('This hand-in does not name its assignment.')
   if (typeof student !== 'string' || student.trim() === '') return refuse('This hand-in has no student ID.')
@@ -41,8 +42,14 @@ function validateHandIn(document: unknown): ParsedHandIn {
   const notes = Object.keys(others)
     .slice(0, MAX_NOTES)
     .map((name) => `The field ${quoteUserInput(name)} was ignored, because a hand-in holds only answers.`)
+  if (version !== undefined && version !== APP_VERSION) notes.push(describeOtherVersion(version))
   return { ok: true, handIn: { schema, assignment, student: student.trim(), answers }, notes }
 }
+
+const describeOtherVersion = (version: unknown): string =>
+  typeof version === 'string'
+    ? `This hand-in was made with version ${quoteUserInput(version)} of Clusterscope, and graded with version “${APP_VERSION}”.`
+    : 'The field “version” was ignored, because its value is not text.'
 
 function explainWrongSchema(schema: string): string {
   if (schema.startsWith('clusterscope-handin/')) return 'This hand-in needs a newer version of Clusterscope.'
@@ -50,5 +57,6 @@ function explainWrongSchema(schema: string): string {
   return `This JSON file is not a hand-in. A hand-in has the field "schema": "${HAND_IN_SCHEMA_VERSION}".`
 }
 
+/** Returns the file of a hand-in, which also records the version of the app that wrote it. */
 export const serializeHandIn = ({ schema, assignment, student, answers }: HandIn): string =>
-  `${JSON.stringify({ schema, assignment, student, answers }, null, 2)}\n`
+  `${JSON.stringify({ schema, version: APP_VERSION, assignment, student, answers }, null, 2)}\n`

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { isInstalledPackage, packageRootUrl, publicFolderUrl } from './portable/packageFiles.ts'
@@ -7,10 +7,6 @@ export const builtWebAppFolder: string = fileURLToPath(new URL('dist/', packageR
 
 /** The command that starts the CLI in this installation, for usage messages. */
 export const cliCommandPrefix: string = isInstalledPackage ? 'npx clusterscope' : 'npm run -s cli --'
-
-export function readPackageVersion(): string {
-  return (JSON.parse(readFileSync(new URL('package.json', packageRootUrl()), 'utf8')) as { version: string }).version
-}
 
 /** Returns the absolute path of a static file, such as `texts/declaration.txt`. */
 const resolvePublicFile = (name: string): string => resolve(fileURLToPath(publicFolderUrl()), name)

@@ -5,10 +5,11 @@ import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
 import { withoutItem } from '../engine/text/collections.ts'
 import { formatDidYouMean } from '../engine/text/didYouMean.ts'
+import { APP_VERSION } from '../engine/version.ts'
 import { getOwnPropertyValue } from '../protocols/collections.ts'
 import type { CliOptionSpec } from './arguments.ts'
 import { type CliOptionSpecs, parseCliArguments, validateCliOptions } from './arguments.ts'
-import { cliCommandPrefix, readPackageVersion } from './installation.ts'
+import { cliCommandPrefix } from './installation.ts'
 import { OutputError, writeStdout } from './output.ts'
 import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { isInstalledPackage } from './portable/packageFiles.ts'
@@ -70,7 +71,7 @@ async function main(args: readonly string[]): Promise<number> {
   // command prints the usage instead.
   const isPage = isInstalledPackage && (first === undefined || (first.startsWith('--') && !isHelpOrVersion(first)))
   const [name, ...rest] = isPage ? ['page', ...args] : args
-  if (name === '--version' || name === '-v') return printAndSucceed(`${readPackageVersion()}\n`)
+  if (name === '--version' || name === '-v') return printAndSucceed(`${APP_VERSION}\n`)
   if (name === '--help' || name === '-h' || name === 'help') return printAndSucceed(`${CLI_USAGE}\n`)
   if (name === undefined) return reportInvalidInput(CLI_USAGE)
   const verb = getOwnPropertyValue(CLI_SUBCOMMANDS, name)

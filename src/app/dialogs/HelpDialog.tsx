@@ -1,3 +1,4 @@
+import { APP_VERSION } from '../../engine/version.ts'
 import type { LegendEntry } from '../../labs/lab.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
@@ -86,6 +87,7 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
             <p>
               <a href="licenses.txt">Licenses</a> of the open-source packages that Clusterscope uses.
             </p>
+            <p>This is Clusterscope {APP_VERSION}.</p>
           </section>
         </div>
       </div>

@@ -5,10 +5,12 @@ import { gradeHandIns } from '../../../src/assignments/grade.ts'
 import { formatGradebookCsv } from '../../../src/assignments/gradebookCsv.ts'
 import type { ProblemAnswer } from '../../../src/assignments/handIn.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
+import { serializeHandIn } from '../../../src/assignments/parseHandIn.ts'
 import { findAssignmentProblems } from '../../../src/assignments/replayability.ts'
 import { ZIP_LIMITS } from '../../../src/assignments/unpackFiles.ts'
 import { type LectureDocument, type LectureStop, lectureToJsonValue } from '../../../src/engine/lecture/lecture.ts'
 import { createArray } from '../../../src/engine/text/collections.ts'
+import { APP_VERSION } from '../../../src/engine/version.ts'
 import { grade as gradeInLibrary } from '../../../src/index.ts'
 import { createAssignment, formatHandIn, LOADING } from '../../support/grading.ts'
 
@@ -50,6 +52,20 @@ describe('scores', () => {
     const { students } = await grade({ a: formatHandIn('s1', { fresh: 'No' }, { score: 4 }) })
     expect(students).toMatchObject([{ id: 's1', score: 0, max: 4, notes: [containing('“score” was ignored')] }])
     expect(students[0].items.map(({ reason }) => reason)).toEqual(['This choice is wrong. Count again.', 'No answer.'])
+  })
+
+  test('a hand-in records its version, and only another version gets a note', async () => {
+    const written = JSON.parse(serializeHandIn(await createModelHandIn(ASSIGNMENT, 's1', LOADING)))
+    expect(written.version).toBe(APP_VERSION)
+    for (const [version, notes] of [
+      [APP_VERSION, undefined],
+      [undefined, undefined],
+      ['0.9.0', [containing('made with version “0.9.0”')]],
+      [{ major: 1 }, [containing('“version” was ignored')]],
+    ]) {
+      const { students } = await grade({ a: JSON.stringify({ ...written, version }) })
+      expect(students.map((student) => [student.score, student.notes])).toEqual([[4, notes]])
+    }
   })
 
   test('another student’s answer to a personal problem earns nothing, but the spelling of an ID is free', async () => {
