@@ -7,6 +7,7 @@ import { createChunkGroups } from './scripts/chunkGroups.ts'
 import { firstLoadPlugin } from './scripts/firstLoadPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
 import { PYTHON_RUNTIME_FOLDER, pythonRuntimePlugin } from './scripts/python/plugin.ts'
+import { siteFileListPlugin } from './scripts/release/siteFileListPlugin.ts'
 import { singleFilePlugin } from './scripts/single-file/plugin.ts'
 import { sourcesHashPlugin } from './scripts/site-sources.mjs'
 import { sourcePlugins } from './scripts/sourcePlugins.ts'
@@ -119,6 +120,7 @@ export default defineConfig({
         ignoreURLParametersMatching: [/./],
       },
     }),
+    siteFileListPlugin(),
     sourcesHashPlugin(),
   ],
   worker: { format: 'es' },

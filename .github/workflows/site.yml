@@ -1,8 +1,9 @@
-name: Tests and site
+name: Tests, site and release
 
 on:
   push:
     branches: [main]
+    tags: ["v[0-9]*"]
   pull_request:
   schedule:
     - cron: "17 3 * * *"
@@ -78,3 +79,36 @@ jobs:
     steps:
       - id: deployment
         uses: actions/deploy-pages@v5
+
+  tag:
+    if: github.event_name == 'push' && github.ref_type == 'tag'
+    timeout-minutes: 5
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v7
+      - name: Check that the tag names the package's version
+        run: |
+          expected="v$(jq -r .version package.json)"
+          if [ "$GITHUB_REF_NAME" != "$expected" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but the version in package.json needs the tag $expected."
+            exit 1
+          fi
+
+  # This job is skipped whenever the job `tag` is skipped.
+  release:
+    needs: [tag, quick, verify]
+    timeout-minutes: 20
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 22
+      - run: npm run release
+      - run: gh release create "$GITHUB_REF_NAME" release/* --verify-tag --title "Clusterscope ${GITHUB_REF_NAME#v}" --generate-notes
+        env:
+          GH_TOKEN: ${{ github.token }}

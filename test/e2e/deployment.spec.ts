@@ -14,12 +14,12 @@ import { lastStep, pressTo } from './support/stepping.ts'
 
 const NEXT_VERSION_MARK = '\n\t \t \t\n'
 
-/** The text files that have the same name in every version. A cached page loads no worker, schema or still picture. */
+/** The text files that have the same name in every version, except those that the service worker does not cache. */
 const listUnhashedFiles = (): string[] =>
   readdirSync(builtWebAppFolder, { recursive: true, encoding: 'utf8' }).filter(
     (file) =>
       /\.(html|js|css|json|txt|svg)$/.test(file) &&
-      !/^(\.|assets\/|python\/runtime\/|sw\.js|workbox-|keep-open-tabs|cache-opened|still-pictures)|\.schema\.json$/.test(
+      !/^(\.|assets\/|python\/runtime\/|sw\.js|workbox-|keep-open-tabs|cache-opened|still-pictures|site-files)|\.schema\.json$/.test(
         file,
       ),
   )

@@ -1,4 +1,5 @@
 import { execFileSync, execSync, spawn } from 'node:child_process'
+import { createHash } from 'node:crypto'
 import { once } from 'node:events'
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createServer, request } from 'node:http'
@@ -6,11 +7,15 @@ import { tmpdir } from 'node:os'
 import { join, relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from '@playwright/test'
+import { unzipSync } from 'fflate'
 import { build } from 'vite'
-import { createStaticFileHandler } from '../../src/cli/server/staticFiles.ts'
+import { writeReleaseFiles } from '../../scripts/release/writeReleaseFiles.ts'
+import { createStaticFileHandler, listServedFiles } from '../../src/cli/server/staticFiles.ts'
 import { narrateStepAsText } from '../../src/narration/stepSentence.ts'
 import { requirePython } from '../support/python.ts'
 import { validationErrors } from '../support/scenarios.ts'
+import { teachPage } from './locators/topics.ts'
+import { downloadExport } from './support/downloadExport.ts'
 import { hashOf, modelOf } from './support/model.ts'
 
 // Tests the output of `npm pack`, installed into an empty folder. The package contains the existing build of the page.
@@ -71,6 +76,28 @@ test.afterAll(() => rmSync(folder, { recursive: true, force: true }))
 
 test('the installed command runs a scenario that refers to a text file', () => {
   expect(JSON.parse(type('npx clusterscope run mapreduce-text-file', folder))).toMatchObject({ status: 'done' })
+})
+
+test('a release has correct checksums, and its zip and the Teach page’s zip hold the whole site', async ({ page }) => {
+  test.slow()
+  const name = `clusterscope-${node(program, '--version').trim()}`
+  const site = join(root, 'dist')
+  await writeReleaseFiles(site, folder)
+  const read = (file) => readFileSync(join(folder, file))
+  const lines = ['html', 'zip', 'tgz']
+    .map((extension) => `${name}.${extension}`)
+    .map((file) => `${createHash('sha256').update(read(file)).digest('hex')}  ${file}\n`)
+  expect(String(read('SHA256SUMS'))).toBe(lines.join(''))
+
+  await page.goto('./#/teach')
+  await teachPage.downloadApp(page).click()
+  const download = await downloadExport(page, teachPage.downloadZip)
+  expect(download.name).toBe(`${name}.zip`)
+  for (const zip of [read(download.name), download.content]) {
+    const zipped = unzipSync(zip)
+    const isZipped = (file) => readFileSync(file).equals(zipped[`${name}/${relative(site, file)}`] ?? Buffer.of())
+    expect(listServedFiles(site).filter((file) => !isZipped(file))).toEqual([join(site, '.sources-hash')])
+  }
 })
 
 test('the installed command runs a PySpark program', () => {

@@ -10,6 +10,8 @@ export interface ExportFormat {
   readonly type: string
   /** A suffix for the file name, such as "handout". It distinguishes two formats that have the same extension. */
   readonly nameSuffix?: string
+  /** The whole name of the file, if it must not be derived from the title. */
+  readonly fileName?: string
   /** Returns the file's content, or undefined if the browser's print dialog saves the file. */
   make: (progress: ProgressReporter) => Promise<readonly BlobPart[] | undefined>
 }

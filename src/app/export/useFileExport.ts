@@ -19,7 +19,7 @@ export function useFileExport(title: string): FileExportController {
   const controllerRef = useRef<AbortController>(undefined)
   const cancel = () => controllerRef.current?.abort()
   useEffect(() => () => controllerRef.current?.abort(), [])
-  const start = async ({ extension, type, nameSuffix, make }: ExportFormat) => {
+  const start = async ({ extension, type, nameSuffix, fileName, make }: ExportFormat) => {
     const controller = new AbortController()
     const { signal } = controller
     controllerRef.current = controller
@@ -29,7 +29,7 @@ export function useFileExport(title: string): FileExportController {
       const parts = await make(createProgressReporter(signal, setFraction))
       signal.throwIfAborted()
       if (parts === undefined) return
-      const name = formatFileName(title, extension).replace('.', nameSuffix ? `-${nameSuffix}.` : '.')
+      const name = fileName ?? formatFileName(title, extension).replace('.', nameSuffix ? `-${nameSuffix}.` : '.')
       downloadFile(name, type, ...parts)
       setStatusText(`Exported ${name}.`)
     } catch (error) {

@@ -1,10 +1,11 @@
 import pictures from 'virtual:home-pictures'
 import outlines from 'virtual:lecture-outlines'
-import { BookOpen, ClipboardList, Play, Plus, Printer } from 'lucide-react'
+import { BookOpen, ClipboardList, Download, Play, Plus, Printer } from 'lucide-react'
 import { useState } from 'react'
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { findById } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { APP_VERSION } from '../../engine/version.ts'
 import { CORE_TOPICS } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -31,6 +32,7 @@ import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import guide from '../topic/GuidePage.module.css'
 import { GuidePage } from '../topic/GuidePage.tsx'
 import { LinkRow } from '../topic/LinkRow.tsx'
+import { DownloadAppDialog } from './download/DownloadAppDialog.tsx'
 import styles from './TeachPage.module.css'
 
 const formatStopCount = ({ sections }: LectureOutline) =>
@@ -68,6 +70,7 @@ export function TeachPage() {
           />
           <h2>For your course</h2>
           <p>Students need no account, and no data leaves their browser.</p>
+          <DownloadAppRow />
           <LinkRow Icon={ClipboardList} label="Mock exam" hint="Share or export a whole exam" path="/practice/exam" />
           <LinkRow
             Icon={BookOpen}
@@ -79,6 +82,21 @@ export function TeachPage() {
         </aside>
       </div>
     </GuidePage>
+  )
+}
+
+function DownloadAppRow() {
+  const [isOpen, setIsOpen] = useState(false)
+  return (
+    <>
+      <LinkRow
+        Icon={Download}
+        label="Download Clusterscope"
+        hint={`Version ${APP_VERSION}, to hand out or to host`}
+        onClick={() => setIsOpen(true)}
+      />
+      {isOpen && <DownloadAppDialog onClose={() => setIsOpen(false)} />}
+    </>
   )
 }
 

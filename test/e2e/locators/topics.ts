@@ -21,6 +21,8 @@ export const teachPage = {
   draft: (scope: Scope, title: string) => byRole('listitem', title)(scope),
   present: button('Present'),
   edit: button('Edit'),
+  downloadApp: button(/^Download Clusterscope/),
+  downloadZip: button('Download zip'),
   exportProblems: button(/^Export problems/),
 }
 

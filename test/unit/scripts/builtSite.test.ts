@@ -1,11 +1,16 @@
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
+import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { strFromU8, unzipSync } from 'fflate'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
+import { writeSiteFileList } from '../../../scripts/release/siteFileListPlugin.ts'
 import { createUncachedSiteHandler } from '../../../scripts/serveBuiltSite.ts'
 import { isSiteUpToDate, sourcesHashPlugin } from '../../../scripts/site-sources.mjs'
+import { createSiteZip } from '../../../src/app/teach/download/siteZip.ts'
+import { RELEASE_NAME } from '../../../src/engine/version.ts'
 
 let project = ''
 
@@ -50,6 +55,32 @@ describe('the built site', () => {
     expect(isSiteUpToDate(project)).toBe(false)
     build({ meanwhile: () => write('src/main.ts', 'two') })
     expect(isSiteUpToDate(project)).toBe(false)
+  })
+})
+
+describe('the zip of the site', () => {
+  const zip = () => createSiteZip((path) => readFile(join(project, 'dist', path)))
+
+  beforeEach(() => {
+    write('dist/assets/app.js', 'start()')
+    write('dist/.sources-hash', 'hidden')
+    writeSiteFileList(join(project, 'dist'))
+  })
+
+  test('holds the visible files and their list in one folder', async () => {
+    const files = unzipSync(Buffer.concat(await zip()))
+    const paths = ['site-files.json', 'assets/app.js', 'sw.js'].map((path) => `${RELEASE_NAME}/${path}`)
+    expect(Object.keys(files)).toEqual(paths)
+    expect(strFromU8(files[paths[1]])).toBe('start()')
+  })
+
+  test.each([
+    ['sw.js', 'precacheNewer()', 'sw.js does not match'],
+    ['site-files.json', '{ "version": "0.9.0" }', 'the site has version 0.9.0'],
+    ['site-files.json', '<!doctype html>', 'is missing or damaged'],
+  ])('is refused if %s becomes %s', async (path, content, reason) => {
+    write(`dist/${path}`, content)
+    await expect(zip()).rejects.toThrow(reason)
   })
 })
 
