@@ -37,6 +37,8 @@ async function showStillPicture(url: string, styleSheets: readonly string[]): Pr
   if (response.ok) picture.insertAdjacentHTML('beforeend', await response.text())
 }
 
+// Browsers load no modules from the disk, so the page would stay blank.
+if (location.protocol === 'file:') document.getElementById('from-disk')?.removeAttribute('hidden')
 // An embed, the speaker view and a lecture's preview have other pages.
 const hasOwnPage = /[?&](embed|speaker|preview)\b/.test(location.search)
 const { files, picture } = listFilesOfRoute(ROUTE_FILES, hasOwnPage ? '/-' : location.hash.slice(1))
