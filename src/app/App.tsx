@@ -2,7 +2,7 @@ import { Suspense } from 'react'
 import { findById } from '../engine/text/collections.ts'
 import { COURSE_TOPICS } from '../labs/catalog.ts'
 import { findLabById, LABS } from '../labs/registry.ts'
-import { isEmbedded, isLecturePreviewIframe } from '../store/embedded.ts'
+import { isAppCopyIframe, isEmbedded, isLecturePreviewIframe, speakerViewWindowId } from '../store/embedded.ts'
 import { useCurrentLectureStopStore } from '../store/presentedStop.ts'
 import { useSession } from '../store/session/session.ts'
 import { useIsPresenting, useView } from '../store/view.ts'
@@ -30,15 +30,13 @@ import { NoticeList } from './shell/NoticeList.tsx'
 import { useApplyTheme } from './shell/useTheme.ts'
 import { TourOverlay } from './tour/TourOverlay.tsx'
 
-const searchParams = new URLSearchParams(location.search)
-const isSpeaker = searchParams.has('speaker')
-const isMirror = searchParams.has('follow') || isLecturePreviewIframe
-
 /** The root component. Renders the embedded player, the speaker view or the full app, depending on the URL. */
 export function App() {
   return (
     <ErrorBoundary>
-      <Suspense>{isEmbedded ? <EmbeddedPage /> : isSpeaker ? <SpeakerView /> : <AppShell />}</Suspense>
+      <Suspense>
+        {isEmbedded ? <EmbeddedPage /> : speakerViewWindowId !== null ? <SpeakerView /> : <AppShell />}
+      </Suspense>
     </ErrorBoundary>
   )
 }
@@ -155,7 +153,7 @@ function AppShell() {
           (page?.kind === 'lab' || (page?.kind === 'practice' && topic !== undefined)) && <LectureBar />
         )}
       </Suspense>
-      {!isMirror && !isStudying && <TourOverlay />}
+      {!isAppCopyIframe && !isStudying && <TourOverlay />}
       <FileDropZone />
       <KeyboardShortcuts />
       <CommandPalette

@@ -1,4 +1,8 @@
 const query = new URLSearchParams(globalThis.location?.search)
+// A course platform may add parameters with the same names to the single file's URL, such as `embed=1`.
+if (import.meta.env?.IS_SINGLE_FILE)
+  for (const name of ['embed', 'preview'])
+    if (!/^(?:|light|dark|capture)$/.test(query.get(name) ?? '')) query.delete(name)
 const embedOption = query.get('embed') ?? globalThis.document?.documentElement.dataset.embed
 
 /**
@@ -18,6 +22,18 @@ export const isLecturePreviewIframe = query.has('preview')
 
 /** Whether the page is the iframe from which a lecture is exported. */
 export const isLectureExportIframe = query.get('preview') === 'capture'
+
+/** In the speaker view, the ID of its presentation window, which may be empty. Otherwise null. */
+export const speakerViewWindowId = query.get('speaker')
+
+/** In an iframe of the speaker view, the ID of the presentation window that the iframe mirrors. Otherwise null. */
+export const mirroredWindowId = query.get('follow')
+
+/** Whether the iframe mirrors the next key step instead of the current step. */
+export const isMirrorAhead = query.has('ahead')
+
+/** Whether the page is an iframe inside another page of the app, and so shares that page's storage. */
+export const isAppCopyIframe = mirroredWindowId !== null || isLecturePreviewIframe
 
 /** The theme at page load. `?embed=light` forces the light theme, for slides that are always white. */
 export const initialTheme = embedOption === 'light' || embedOption === 'dark' ? embedOption : 'system'

@@ -7,6 +7,7 @@ import { setPresenterMode, useView } from '../../store/view.ts'
 import { ProtocolLayerProvider } from '../layer/ProtocolLayerProvider.tsx'
 import { useCurrentProtocolLayer } from '../layer/useCurrentProtocolLayer.ts'
 import { LECTURE_URL_HANDLERS } from '../lecture/routing/lectureRouting.ts'
+import { formatAppUrl } from '../routing/appCopy.ts'
 import { useUrlSync } from '../routing/links.ts'
 import { getCurrentLink } from '../routing/shareLinks.ts'
 import { BackToExerciseLink } from '../run-page/BackToExerciseLink.tsx'
@@ -44,7 +45,7 @@ export function EmbeddedPage() {
           page && (
             <main className={styles.other}>
               <p>Only runs and live systems can be embedded. Open this page in Clusterscope instead.</p>
-              <OpenInAppLink link={location.href.replace(/\?[^#]*/, '')} />
+              <OpenInAppLink link={formatAppUrl('', location.hash)} />
             </main>
           )
         )}
@@ -54,7 +55,7 @@ export function EmbeddedPage() {
 }
 
 /** The product name, as a link that opens the same step in the full app. */
-function OpenInAppLink({ link = './' }: { link?: string }) {
+function OpenInAppLink({ link = formatAppUrl() }: { link?: string }) {
   return (
     <a className={styles.home} href={link} target="_blank" rel="noopener" title="Open this step in Clusterscope">
       <Logo />

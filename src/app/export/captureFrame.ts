@@ -1,4 +1,5 @@
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import { formatAppUrl, getInitialUrlOfCopy, startAppCopy } from '../routing/appCopy.ts'
 import type { CapturedScreen } from './captureScreen.ts'
 
 export type LectureScreenCapturer = (
@@ -21,7 +22,8 @@ const START_TIMEOUT_ms = 60_000
  */
 export function openScreenCaptureIframe(): { readonly capture: LectureScreenCapturer; close(): void } {
   const frame = document.createElement('iframe')
-  frame.src = '?preview=capture'
+  const url = formatAppUrl('preview=capture')
+  frame.src = getInitialUrlOfCopy(url)
   frame.inert = true
   // Browsers do not paint an iframe that is hidden or off screen, so this one is tiny and transparent instead.
   Object.assign(frame.style, {
@@ -42,8 +44,11 @@ export function openScreenCaptureIframe(): { readonly capture: LectureScreenCapt
     )
     const fail = () => reject(new Error('the app did not load. Check your connection, then try again.'))
     timer = setTimeout(fail, START_TIMEOUT_ms)
+    document.body.append(frame)
+    startAppCopy(frame.contentWindow, url).catch(reject)
   })
-  document.body.append(frame)
+  // An export of text slides never captures a screen, so nothing else would handle a failed start.
+  started.catch(() => undefined)
   return {
     capture: async (...request) => (await started)(...request),
     close() {

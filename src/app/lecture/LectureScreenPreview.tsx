@@ -2,6 +2,8 @@ import { useEffect, useRef } from 'react'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { useMeasuredWidth } from '../../ui/hooks/useElementSize.ts'
+import { formatAppUrl } from '../routing/appCopy.ts'
+import { AppCopyFrame } from './AppCopyFrame.tsx'
 import styles from './LectureScreenPreview.module.css'
 import type { LecturePreviewMessage } from './listenForScreensToPreview.ts'
 
@@ -30,7 +32,12 @@ export function LectureScreenPreview({ lecture, screen, title = 'Preview of the 
   }, [lecture, section, stop, keyStep])
   return (
     <div className={styles.preview} ref={box}>
-      <iframe ref={frame} title={title} src="?preview" inert style={{ scale: String(width / SCREEN_WIDTH_px) }} />
+      <AppCopyFrame
+        ref={frame}
+        title={title}
+        url={formatAppUrl('preview')}
+        style={{ scale: String(width / SCREEN_WIDTH_px) }}
+      />
     </div>
   )
 }

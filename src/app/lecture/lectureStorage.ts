@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { type LectureDocument, lectureToJsonValue } from '../../engine/lecture/lecture.ts'
 import { writeToStorage } from '../../store/drafts/browserStorage.ts'
-import { isEmbedded } from '../../store/embedded.ts'
+import { isAppCopyIframe, isEmbedded } from '../../store/embedded.ts'
 import { mainView } from '../../store/view.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { lectureHasScreen } from './lectureScreens.ts'
@@ -27,7 +27,7 @@ const positionSchema = v.object({
  * A copy of the app in an iframe shares `sessionStorage` with its parent window, so it must not use the stored
  * position.
  */
-const canUseStorage = () => !isEmbedded && !/[?&](?:follow|preview)\b/.test(location.search)
+const canUseStorage = () => !isEmbedded && !isAppCopyIframe
 
 const store = (key: string, value: unknown): boolean =>
   writeToStorage(() => sessionStorage, key, JSON.stringify(value), {

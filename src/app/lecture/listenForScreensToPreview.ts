@@ -15,8 +15,9 @@ export interface LecturePreviewMessage {
  */
 export function listenForScreensToPreview(): () => void {
   const stop = listenToWindow({
-    message: ({ data, origin, source }: MessageEvent<LecturePreviewMessage | undefined>) => {
-      if (source !== window.parent || origin !== location.origin || data?.kind !== 'lecture-preview') return
+    message: ({ data, source }: MessageEvent<LecturePreviewMessage | undefined>) => {
+      // A parent with another origin has no `frameElement`. Comparing origins would fail for a file from the disk.
+      if (source !== window.parent || window.frameElement === null || data?.kind !== 'lecture-preview') return
       if (lectureHasScreen(data.lecture, data.screen)) void jumpToLectureScreen(data.lecture, data.screen)
     },
   })

@@ -3,7 +3,7 @@ import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenari
 import { scenarioFormats } from '../../narration/registry.ts'
 import type { StorageRefusalNotice } from '../../store/drafts/browserStorage.ts'
 import { DraftStore } from '../../store/drafts/DraftStore.ts'
-import { isEmbedded, isLecturePreviewIframe } from '../../store/embedded.ts'
+import { isAppCopyIframe, isEmbedded } from '../../store/embedded.ts'
 import { useNotices } from '../../store/notices.ts'
 
 /**
@@ -24,7 +24,7 @@ const describeLoss = (cause: string): StorageRefusalNotice => ({
  */
 export function storeScenarioTooLargeForLink(scenario: Scenario, isNew: boolean): void {
   // In an iframe, do not store anything, because the storage is shared with the parent page.
-  const canStore = !isEmbedded && !isLecturePreviewIframe
+  const canStore = !isEmbedded && !isAppCopyIframe
   // Delete the older scenario first. Otherwise a reload would show it if the new scenario is too large to store.
   if (canStore) stored.delete('')
   if (!canStore) useNotices.getState().show(describeLoss('reload the page'))

@@ -1,6 +1,7 @@
 import { Component, type ReactNode } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { formatAppUrl } from '../routing/appCopy.ts'
 import { getCurrentLink } from '../routing/shareLinks.ts'
 import styles from './ErrorBoundary.module.css'
 
@@ -48,7 +49,8 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode; rea
           <p role="status">The browser blocked access to the clipboard. Select the text below and copy it.</p>
         )}
         <p>
-          If the error happens again, <a href="./">go to the start page</a>. This is the link to the step that failed:
+          If the error happens again, <a href={formatAppUrl()}>go to the start page</a>. This is the link to the step
+          that failed:
         </p>
         <pre>{safeCurrentLink()}</pre>
         <details>

@@ -1,3 +1,4 @@
+import { isAppCopyIframe } from '../embedded.ts'
 import { type Notice, useNotices } from '../notices.ts'
 
 /** Tells the user what a reload will lose. */
@@ -18,6 +19,8 @@ export function writeToStorage(
   text: string,
   notice: StorageRefusalNotice | 'alreadyShown' = DEFAULT_NOTICE,
 ): boolean {
+  // A preview only repeats what another page shows, so it must not change the user's work or progress.
+  if (isAppCopyIframe) return true
   try {
     storage().setItem(key, text)
     return true

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react'
+import { useEffect } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { usePreferences } from '../../../store/preferences.ts'
@@ -10,7 +10,9 @@ import { NarrationWithoutAriaLive } from '../../../ui/narration/Narration.tsx'
 import { KeyCaps } from '../../commands/KeyCaps.tsx'
 import { findCommandForKeyEvent, trackPointerOrKeyboardUse } from '../../commands/keyEvents.ts'
 import { QrCode } from '../../dialogs/QrCode.tsx'
+import { formatAppUrl } from '../../routing/appCopy.ts'
 import { useApplyTheme } from '../../shell/useTheme.ts'
+import { AppCopyFrame } from '../AppCopyFrame.tsx'
 import { findQuestionOfScreen } from '../activity/questionState.ts'
 import { listSolutionNotes } from '../activity/solutionNotes.ts'
 import { LectureScreenPreview } from '../LectureScreenPreview.tsx'
@@ -45,17 +47,12 @@ interface PresentationMirrorProps {
 /** A scaled-down iframe that shows the current or the next step of the presentation window. */
 function PresentationMirror({ name, link, isAhead = false, isInLecture = false }: PresentationMirrorProps) {
   const [box, width] = useMeasuredWidth()
-  // Set the URL only once. After that, the iframe follows the presentation window by itself.
-  const [initialUrl] = useState(
-    () =>
-      `?follow=${name}${isAhead ? '&ahead' : ''}${link === undefined || (isInLecture && link.includes('#/lecture')) ? '' : new URL(link).hash}`,
-  )
+  const hash = link === undefined || (isInLecture && link.includes('#/lecture')) ? '' : new URL(link).hash
   return (
     <div className={styles.mirror} ref={box}>
-      <iframe
+      <AppCopyFrame
         title={isAhead ? NEXT_PREVIEW_TITLE : 'Audience view'}
-        src={initialUrl}
-        inert
+        url={formatAppUrl(`follow=${name}${isAhead ? '&ahead' : ''}`, hash)}
         style={{ transform: `scale(${width / PRESENTATION_WIDTH_px})` }}
       />
       {link === undefined && !isInLecture && <p>This run is too large to preview here.</p>}
@@ -190,7 +187,10 @@ function NoPresentationMessage({ shown }: { shown: PresentationState | undefined
   return (
     <div className={styles.closed} role="status">
       <p>{shown ? 'The presentation window was closed.' : 'No presentation window is open.'}</p>
-      <Button weight="solid" onClick={() => window.open(`./${hash}`, '_blank', 'popup,width=1440,height=900')}>
+      <Button
+        weight="solid"
+        onClick={() => window.open(formatAppUrl('', hash), '_blank', 'popup,width=1440,height=900')}
+      >
         {shown ? 'Reopen the presentation' : 'Open a presentation window'}
       </Button>
     </div>

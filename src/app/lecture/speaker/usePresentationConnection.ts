@@ -1,6 +1,8 @@
 import { useCallback, useEffect, useRef, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
+import { speakerViewWindowId } from '../../../store/embedded.ts'
+import { formatAppUrl } from '../../routing/appCopy.ts'
 import type { VoteCountEntry } from '../activity/questionState.ts'
 import type { PresentationState } from './presentationState.ts'
 import { openSpeakerViewChannel, type SpeakerViewChannel } from './speakerChannel.ts'
@@ -34,7 +36,7 @@ export function usePresentationConnection(): PresentationConnection {
     const follow = (next: string | undefined) => {
       followed = next
       // Store the ID in the URL, so that the connection survives a reload.
-      if (next !== undefined) history.replaceState(null, '', `?speaker=${next}`)
+      if (next !== undefined) history.replaceState(null, '', formatAppUrl(`speaker=${next}`))
       setName(next)
     }
     const newChannel = openSpeakerViewChannel((message) => {
@@ -56,7 +58,7 @@ export function usePresentationConnection(): PresentationConnection {
       }
     })
     channel.current = newChannel
-    const opener = new URLSearchParams(location.search).get('speaker') ?? ''
+    const opener = speakerViewWindowId ?? ''
     newChannel.send({ kind: opener === '' ? 'who' : 'present', to: opener })
     return newChannel.close
   }, [])

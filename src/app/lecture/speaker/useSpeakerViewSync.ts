@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import { isLectureExportIframe, isLecturePreviewIframe } from '../../../store/embedded.ts'
+import { isAppCopyIframe, isLectureExportIframe, isMirrorAhead, mirroredWindowId } from '../../../store/embedded.ts'
 import { listenToSpeakerView } from './listenToSpeakerView.ts'
 
 /**
@@ -9,9 +9,8 @@ import { listenToSpeakerView } from './listenToSpeakerView.ts'
  */
 export function useSpeakerViewSync(): void {
   useEffect(() => {
-    const searchParams = new URLSearchParams(location.search)
-    const followed = searchParams.get('follow')
-    if (followed === null && !isLecturePreviewIframe) return listenToSpeakerView()
+    const followed = mirroredWindowId
+    if (!isAppCopyIframe) return listenToSpeakerView()
     // An iframe must never take the focus. Otherwise its parent window would stop receiving key presses.
     document.body.inert = true
     if (isLectureExportIframe)
@@ -21,9 +20,7 @@ export function useSpeakerViewSync(): void {
     const started =
       followed === null
         ? import('../listenForScreensToPreview.ts').then((loaded) => loaded.listenForScreensToPreview())
-        : import('./mirrorPresentation.ts').then((loaded) =>
-            loaded.mirrorPresentation(followed, searchParams.has('ahead')),
-          )
+        : import('./mirrorPresentation.ts').then((loaded) => loaded.mirrorPresentation(followed, isMirrorAhead))
     return () => void started.then((stop) => stop())
   }, [])
 }

@@ -9,6 +9,7 @@ import { WORKSHEET_CSS } from '../../../problems/export/worksheetStyles.ts'
 import type { ExportChoice } from '../../export/ExportChoices.tsx'
 import type { ExportFormat } from '../../export/exportFormats.ts'
 import type { ProgressReporter } from '../../export/progressReporter.ts'
+import { assertWindowIsAccessible } from '../../routing/appCopy.ts'
 
 /**
  * The iframe that was printed last. It is kept until the next print, because `print()` may return before printing ends.
@@ -28,6 +29,7 @@ async function printWorksheet(html: string): Promise<void> {
     document.body.append(frame)
   })
   const frameWindow = frame.contentWindow as Window & typeof globalThis
+  assertWindowIsAccessible(frameWindow)
   // Add the styles from a script. The iframe inherits the page's Content Security Policy, which forbids `<style>` tags.
   const styles = new frameWindow.CSSStyleSheet()
   styles.replaceSync(WORKSHEET_CSS)
