@@ -10,6 +10,9 @@ import type { LecturePreviewMessage } from './listenForScreensToPreview.ts'
 /** The screen is laid out at this width and then scaled down. */
 const SCREEN_WIDTH_px = 1920
 
+/** In WebKit, no target origin matches a file from the disk. The single file's iframe never loads another page. */
+const TARGET_ORIGIN = import.meta.env.IS_SINGLE_FILE ? '*' : '/'
+
 interface LectureScreenPreviewProps {
   readonly lecture: LectureDocument
   readonly screen: LectureScreen
@@ -25,7 +28,7 @@ export function LectureScreenPreview({ lecture, screen, title = 'Preview of the 
   useEffect(() => {
     const shown = stop === undefined || keyStep === undefined ? { section } : { section, stop, keyStep }
     const message: LecturePreviewMessage = { kind: 'lecture-preview', lecture, screen: shown }
-    const send = () => frame.current?.contentWindow?.postMessage(message, '/')
+    const send = () => frame.current?.contentWindow?.postMessage(message, TARGET_ORIGIN)
     send()
     // The iframe sends a message when it is ready for its first screen.
     return listenToWindow({ message: ({ source }) => source === frame.current?.contentWindow && send() })

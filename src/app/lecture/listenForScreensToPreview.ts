@@ -21,6 +21,6 @@ export function listenForScreensToPreview(): () => void {
       if (lectureHasScreen(data.lecture, data.screen)) void jumpToLectureScreen(data.lecture, data.screen)
     },
   })
-  window.parent.postMessage({ kind: 'lecture-preview-ready' }, '/')
+  window.parent.postMessage({ kind: 'lecture-preview-ready' }, '*')
   return stop
 }

@@ -20,5 +20,9 @@ export function navigateToPath(path: string, { addsHistoryEntry = true } = {}): 
   flushLink?.()
   pathRequestedByApp = path
   if (addsHistoryEntry) location.hash = path
-  else location.replace(`#${path}`)
+  else if (import.meta.env.IS_SINGLE_FILE) {
+    // In Firefox and WebKit, `location.replace` does not work in an iframe that `startAppCopy` has written.
+    history.replaceState(null, '', `#${path}`)
+    setTimeout(() => dispatchEvent(new Event('hashchange')))
+  } else location.replace(`#${path}`)
 }

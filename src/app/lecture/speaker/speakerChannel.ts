@@ -2,6 +2,7 @@ import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { ViewState } from '../../../store/view.ts'
 import type { VoteCountEntry } from '../activity/questionState.ts'
 import type { PresentationState } from './presentationState.ts'
+import { openWindowMessageChannel } from './windowMessageChannel.ts'
 
 /** The fields of the view state that the speaker view's previews copy from the presentation window. */
 export const FIELDS_SYNCED_TO_SPEAKER_VIEW = [
@@ -53,6 +54,8 @@ export interface SpeakerViewChannel {
 }
 
 export function openSpeakerViewChannel(onMessage: (message: SpeakerViewMessage) => void): SpeakerViewChannel {
+  if (import.meta.env.IS_SINGLE_FILE && location.protocol === 'file:')
+    return openWindowMessageChannel(CHANNEL_NAME, onMessage, { kind: 'who', to: '' })
   const channel = new BroadcastChannel(CHANNEL_NAME)
   channel.onmessage = ({ data }: MessageEvent<SpeakerViewMessage>) => onMessage(data)
   return { send: (message) => channel.postMessage(message), close: () => channel.close() }
