@@ -44,5 +44,5 @@ test('from the disk, the single file exports a lecture, opens the speaker view a
 
   await chooseLectureFile(page, SHORT_LECTURE)
   await editor.editButton(page).click()
-  await expectScreen(editor.preview(page), /Joining|Before the join/)
+  await expectScreen(editor.preview(page), 'Before the join')
 })

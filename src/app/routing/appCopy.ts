@@ -20,7 +20,7 @@ export const getInitialUrlOfCopy = (url: string): string => (import.meta.env.IS_
 
 /**
  * Starts the single file in an empty iframe or window, as if it had been loaded from `url`. Really loading a file from
- * the disk would give the copy another origin. The copy has no embedded content. On the site, this does nothing.
+ * the disk would give the copy another origin. On the site, this does nothing.
  */
 export async function startAppCopy(copy: Window | null, url: string): Promise<void> {
   if (!import.meta.env.IS_SINGLE_FILE || copy === null) return
@@ -30,7 +30,8 @@ export async function startAppCopy(copy: Window | null, url: string): Promise<vo
   // `open` gives the document this page's URL, so that its query and its fragment can then be changed.
   copy.document.open()
   copy.history.replaceState(null, '', url)
-  copy.document.write(html)
+  // A mirror in the speaker view may follow a link to the lecture inside this file.
+  copy.document.write(html, document.getElementById('lecture')?.outerHTML ?? '')
   copy.document.close()
 }
 

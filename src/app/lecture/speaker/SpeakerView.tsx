@@ -47,7 +47,8 @@ interface PresentationMirrorProps {
 /** A scaled-down iframe that shows the current or the next step of the presentation window. */
 function PresentationMirror({ name, link, isAhead = false, isInLecture = false }: PresentationMirrorProps) {
   const [box, width] = useMeasuredWidth()
-  const hash = link === undefined || (isInLecture && link.includes('#/lecture')) ? '' : new URL(link).hash
+  // Without a path, the single file would open the lecture that it contains.
+  const hash = link === undefined || (isInLecture && link.includes('#/lecture')) ? '#/' : new URL(link).hash
   return (
     <div className={styles.mirror} ref={box}>
       <AppCopyFrame

@@ -55,7 +55,7 @@ export interface SpeakerViewChannel {
 
 export function openSpeakerViewChannel(onMessage: (message: SpeakerViewMessage) => void): SpeakerViewChannel {
   if (import.meta.env.IS_SINGLE_FILE && location.protocol === 'file:')
-    return openWindowMessageChannel(CHANNEL_NAME, onMessage, { kind: 'who', to: '' })
+    return openWindowMessageChannel<SpeakerViewMessage>(CHANNEL_NAME, onMessage, { kind: 'who', to: '' })
   const channel = new BroadcastChannel(CHANNEL_NAME)
   channel.onmessage = ({ data }: MessageEvent<SpeakerViewMessage>) => onMessage(data)
   return { send: (message) => channel.postMessage(message), close: () => channel.close() }
