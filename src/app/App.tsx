@@ -65,6 +65,10 @@ const ActivityPanel = lazyComponent(async () => (await import('./lecture/activit
 const StudyFooter = lazyComponent(async () => (await import('./lecture/study/StudyFooter.tsx')).StudyFooter)
 const LayerPage = lazyComponent(async () => (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage)
 
+const SingleFileBars =
+  import.meta.env.IS_SINGLE_FILE &&
+  lazyComponent(async () => (await import('./standalone/SingleFileBars.tsx')).SingleFileBars)
+
 const ExportDialog = lazyComponent(async () => (await import('./export/ExportDialog.tsx')).ExportDialog)
 
 const LectureExportDialog = lazyComponent(
@@ -116,6 +120,11 @@ function AppShell() {
         <div className={styles.top}>
           <AppHeader lab={isStudying ? undefined : lab} page={page} views={isStudying ? undefined : views} />
           <Suspense>{isChoosingStep && <AddStepToLectureBar />}</Suspense>
+          {SingleFileBars && !isMirror && (
+            <Suspense>
+              <SingleFileBars />
+            </Suspense>
+          )}
         </div>
       )}
       <NoticeList />

@@ -18,6 +18,10 @@ const refuse = (reason: string): ParsedHandIn => ({ ok: false, reason })
 export function parseHandIn(content: Uint8Array | string): ParsedHandIn {
   const decoded = typeof content === 'string' ? ({ ok: true, text: content } as const) : decodeTextFile(content)
   if (!decoded.ok) return refuse(`This file ${decoded.why}. A hand-in is the JSON file that “Hand in” downloads.`)
+  if (/^<!doctype html/i.test(decoded.text))
+    return refuse(
+      'This file is a web page, which holds no answers. A hand-in is the JSON file that “Hand in” downloads.',
+    )
   if (content.length > MAX_HAND_IN_BYTES)
     return refuse(`This file is larger than ${MAX_HAND_IN_BYTES / 1e6} MB, which is the limit for a hand-in.`)
   // This also removes a byte order mark.

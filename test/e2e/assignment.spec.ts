@@ -1,14 +1,22 @@
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, writeFileSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
 import type { Browser, Page } from '@playwright/test'
 import { gradingPage } from './locators/assignmentResults.ts'
 import { student } from './locators/assignmentStudent.ts'
+import { assignmentEditor, handOut } from './locators/assignmentTeacher.ts'
 import { common } from './locators/common.ts'
 import { task } from './locators/study.ts'
 import { enterStudentId, handIn, openItem } from './support/assignmentStudent.ts'
-import { copyStudentLink, createAssignment, saveTeacherFile } from './support/assignmentTeacher.ts'
+import {
+  copyStudentLink,
+  createAssignment,
+  downloadAppWithAssignment,
+  downloadStudentCopy,
+  saveTeacherFile,
+} from './support/assignmentTeacher.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { pickFiles, readScores, replayAnswer } from './support/grading.ts'
+import { downloadWith, pickFiles, readScores, replayAnswer } from './support/grading.ts'
 import { newReturningVisitorContext } from './support/reusedPage.ts'
 
 test.use({ fresh: true })
@@ -89,4 +97,60 @@ test('an assignment goes from a teacher to two students and back, and the comman
   await replay.keyboard.press('End')
   await expect(task.machine(replay, 'N3')).toContainText('crashed')
   await expect(task.machine(replay, 'N4')).not.toContainText('crashed')
+})
+
+test('an assignment goes from a teacher to a student and back with files alone, without a network', async ({
+  page,
+  browser,
+  request,
+}, testInfo) => {
+  const save = (name: string, content: Buffer) => {
+    writeFileSync(testInfo.outputPath(name), content)
+    return pathToFileURL(testInfo.outputPath(name)).href
+  }
+  const app = save('clusterscope.html', await (await request.get('clusterscope.html')).body())
+  await page.context().setOffline(true)
+  await createAssignment(page, { title: 'Week 4', topics: ['Quorums'], items: [QUESTION] }, app)
+  const week4 = save('week-4.html', (await downloadAppWithAssignment(page)).content)
+
+  // The second file is downloaded from the first, through the offer that replaces the link.
+  await createAssignment(page, { title: 'Week 5', topics: ['Quorums'], items: [QUESTION, TASK] }, week4)
+  await assignmentEditor.handOut(page).click()
+  await handOut.copyLink(page.getByRole('dialog')).click()
+  await expect(handOut.linkToDisk(page)).toBeVisible()
+  const { content } = await downloadWith(handOut.downloadInstead(page))
+  const week5 = save('week-5.html', content)
+  const embedded = [...String(content).matchAll(/type="application\/json">([^<]*)/g)].map(([, json]) => json ?? '')
+  const copy = JSON.parse(String((await downloadStudentCopy(page)).content))
+  expect(embedded.map((json) => JSON.parse(json))).toEqual([copy])
+  expect(embedded[0]).not.toMatch(/"(?:correct|solution|answer|notes|hidden_input)":/)
+
+  const context = await browser.newContext({ offline: true })
+  const studentPage = await context.newPage()
+  await studentPage.goto(week5)
+  await enterStudentId(studentPage, 'ada')
+  await openItem(studentPage, QUESTION)
+  const choice = student.choices(studentPage).filter({ hasText: 'R = 4' })
+  await choice.click()
+  await studentPage.reload()
+  await expect(choice).toHaveAttribute('aria-pressed', 'true')
+  await crashReplicas(studentPage, ['N3', 'N4'])
+  await expect(student.savedTask(studentPage, 'met')).toBeVisible()
+
+  // The other file shares the tab and the storage.
+  await studentPage.goto(week4)
+  await enterStudentId(studentPage, 'ada')
+  await expect(student.items(studentPage)).toHaveText([student.status.none])
+  await studentPage.goto(week5)
+  await student.home(studentPage).click()
+  await student.backToAssignment(studentPage).click()
+  await expect(student.overview(studentPage)).toBeVisible()
+  const file = await handIn(studentPage)
+  await context.close()
+
+  await page.goto(`${week4}#/grade`)
+  await pickFiles(page, [file])
+  await expect(gradingPage.studentRows(page)).toHaveCount(1)
+  const points = [...(embedded[0] ?? '').matchAll(/"points":(\d+)/g)].map(([, value]) => Number(value))
+  expect(await readScores(page)).toEqual({ ada: points.reduce((sum, value) => sum + value) })
 })

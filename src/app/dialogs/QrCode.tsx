@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { isLocalOnlyLink } from '../routing/shareLinks.ts'
+import { IS_OPENED_FROM_DISK, isLocalOnlyLink } from '../routing/shareLinks.ts'
 import styles from './QrCode.module.css'
 
 /** With a longer link, the squares of the QR code are too small to scan from the back of a lecture hall. */
@@ -7,6 +7,8 @@ const MAX_QR_LINK_LENGTH = 600
 
 /** Returns the reason why an audience cannot open the link by QR code, or undefined if it can. */
 export function explainWhyNoQrCode(link: string | undefined): string | undefined {
+  if (IS_OPENED_FROM_DISK)
+    return 'Clusterscope runs from a file on your disk, so a QR code would not work on other devices. Share a file instead.'
   if (link === undefined || link.length > MAX_QR_LINK_LENGTH)
     return 'The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file.'
   return isLocalOnlyLink(link)

@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react'
+import { mainView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
-import { getCurrentLink } from '../routing/shareLinks.ts'
+import { getCurrentLink, IS_OPENED_FROM_DISK, prepareFileOfCurrentView } from '../routing/shareLinks.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogStore.ts'
 import { explainWhyNoQrCode, formatReadableUrl, QrCode } from './QrCode.tsx'
@@ -28,15 +29,26 @@ export function QrDialog() {
         <QrCode link={link} className={styles.code}>
           {link !== undefined && <QrCaption link={link} />}
         </QrCode>
-        {!hasCode && (
-          <>
-            <p>You can also export the run as a single HTML file and share that.</p>
-            <Button onClick={() => show('take-along')}>Export…</Button>
-          </>
+        {IS_OPENED_FROM_DISK && link !== undefined ? (
+          <Button onClick={downloadFileOfView}>Download the file</Button>
+        ) : (
+          !hasCode && (
+            <>
+              <p>You can also export the run as a single HTML file and share that.</p>
+              <Button onClick={() => show('take-along')}>Export…</Button>
+            </>
+          )
         )}
       </div>
     </Dialog>
   )
+}
+
+async function downloadFileOfView(): Promise<void> {
+  useDialogs.getState().close()
+  const { page } = mainView.getState()
+  if (page?.kind !== 'lecture' && page?.kind !== 'section') return prepareFileOfCurrentView('this view')()
+  await (await import('../lecture/routing/lectureLink.ts')).downloadLectureAsHtml(page.lecture)
 }
 
 /** The URL in large type, for students who have a laptop and cannot scan the code. */

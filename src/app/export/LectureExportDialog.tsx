@@ -1,7 +1,14 @@
 import { type ReactElement, useState } from 'react'
-import { type LectureDocument, listLectureScreens, serializeLecture } from '../../engine/lecture/lecture.ts'
+import {
+  type LectureDocument,
+  lectureToJsonValue,
+  listLectureScreens,
+  serializeLecture,
+} from '../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
+import { withoutSpeakerNotes } from '../lecture/routing/lectureLink.ts'
+import { createSingleFile } from '../standalone/downloadSingleFile.ts'
 import { LectureHtmlBuilder } from '../standalone/lectureHtml.ts'
 import { captureLecture } from './captureLecture.ts'
 import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
@@ -56,6 +63,21 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
     type: 'application/json',
     make: async () => [serializeLecture(lecture)],
   }
+  const createAppFormat = (label: string, nameSuffix: string, content: LectureDocument): ExportFormat => ({
+    label,
+    nameSuffix,
+    extension: 'html',
+    type: 'text/html',
+    make: async () => [await createSingleFile({ title, lecture: lectureToJsonValue(content) })],
+  })
+  const app: ExportChoice = {
+    name: 'The app with this lecture',
+    hint: 'One interactive HTML file that works offline',
+    formats: [
+      createAppFormat('For students', 'for-students', withoutSpeakerNotes(lecture)),
+      createAppFormat('With notes', 'with-notes', lecture),
+    ],
+  }
   const screenCount = formatCountWithSeparators(listLectureScreens(lecture).length, 'screen')
   return [
     {
@@ -65,6 +87,8 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
     },
     { name: 'Handout', hint: 'A4 pages for printing, with lines to write on', formats: [documents.pdfHandout] },
     { name: 'Offline presentation', hint: 'A single file that presents the slides in any browser', formats: [html] },
+    // An assignment has answers, so only “Hand out…” puts it into the app.
+    ...(lecture.assignment ? [] : [app]),
     { name: 'Editable lecture', hint: 'Opens in Clusterscope, and always includes the speaker notes', formats: [file] },
   ]
 }

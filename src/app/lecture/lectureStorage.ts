@@ -4,13 +4,15 @@ import { writeToStorage } from '../../store/drafts/browserStorage.ts'
 import { isAppCopyIframe, isEmbedded } from '../../store/embedded.ts'
 import { mainView } from '../../store/view.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
+import { FILE_LECTURE_NAME } from '../standalone/singleFileHtml.ts'
+import { FILE_LECTURE_HASH, findIncludedLectureName, loadLectureOfFile } from './lectureOfFile.ts'
 import { lectureHasScreen } from './lectureScreens.ts'
 import { LECTURE_POSITION_STORAGE_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
-import { findBuiltInLectureId, loadBuiltInLecture, parseLectureFileText } from './loadLecture.ts'
+import { loadBuiltInLecture, parseLectureFileText } from './loadLecture.ts'
 
 /**
  * The `sessionStorage` key of the open lecture. It is stored separately from the position, because it is large and
- * changes rarely. An unchanged built-in lecture is not stored.
+ * changes rarely. An unchanged lecture that comes with the app is not stored.
  */
 const LECTURE_FILE_KEY = 'clusterscope.lecture.file'
 
@@ -21,6 +23,8 @@ const positionSchema = v.object({
     v.union([v.strictObject({ section: index, stop: index, keyStep: index }), v.strictObject({ section: index })]),
   ),
   presenting: v.boolean(),
+  /** One tab can show several single files in turn. Each continues only its own lecture. */
+  fileHash: v.optional(v.number()),
 })
 
 /**
@@ -29,12 +33,17 @@ const positionSchema = v.object({
  */
 const canUseStorage = () => !isEmbedded && !isAppCopyIframe
 
-const store = (key: string, value: unknown): boolean =>
-  writeToStorage(() => sessionStorage, key, JSON.stringify(value), {
-    kind: 'info',
-    title: 'The browser cannot store this lecture',
-    lines: ['If you reload the page, open the lecture again.'],
-  })
+const REFUSAL_NOTICE = {
+  kind: 'info',
+  title: 'The browser cannot store this lecture',
+  lines: ['If you reload the page, open the lecture again.'],
+} as const
+
+function store(key: string, value: unknown): boolean {
+  // The single file opens its own lecture again after a reload, at the screen in the URL.
+  const notice = useLecture.getState().id === FILE_LECTURE_NAME ? 'alreadyShown' : REFUSAL_NOTICE
+  return writeToStorage(() => sessionStorage, key, JSON.stringify(value), notice)
+}
 
 let savedLecture: LectureDocument | undefined
 let isLectureStored = false
@@ -44,7 +53,7 @@ export function saveLecturePosition(): void {
   const { id, lecture, screen } = useLecture.getState()
   if (lecture === undefined || !canUseStorage() || useImageCaptureStatus.getState().isCapturing) return
   if (lecture !== savedLecture) saveLecture(lecture)
-  const position = { id, screen, presenting: mainView.getState().presenting }
+  const position = { id, screen, presenting: mainView.getState().presenting, fileHash: FILE_LECTURE_HASH }
   if (isLectureStored) isLectureStored = store(LECTURE_POSITION_STORAGE_KEY, position)
 }
 
@@ -55,7 +64,8 @@ function saveLecture(lecture: LectureDocument): void {
   } catch {
     // The storage is blocked. The next write reports it.
   }
-  isLectureStored = findBuiltInLectureId(lecture) !== undefined || store(LECTURE_FILE_KEY, lectureToJsonValue(lecture))
+  isLectureStored =
+    findIncludedLectureName(lecture) !== undefined || store(LECTURE_FILE_KEY, lectureToJsonValue(lecture))
 }
 
 /** Reads what `saveLecturePosition` has stored. Returns undefined for anything else, such as an older format. */
@@ -64,13 +74,15 @@ export async function readStoredLecture(): Promise<
 > {
   if (!canUseStorage()) return undefined
   try {
-    const { screen, ...position } = v.parse(
+    const { screen, fileHash, ...position } = v.parse(
       positionSchema,
       JSON.parse(sessionStorage.getItem(LECTURE_POSITION_STORAGE_KEY) ?? ''),
     )
+    if (fileHash !== FILE_LECTURE_HASH) return undefined
     const text = sessionStorage.getItem(LECTURE_FILE_KEY)
-    const read = text === null ? { lecture: await loadBuiltInLecture(position.id) } : await parseLectureFileText(text)
-    if (!('lecture' in read)) return undefined
+    const load = position.id === FILE_LECTURE_NAME ? loadLectureOfFile : loadBuiltInLecture
+    const read = text === null ? { lecture: await load(position.id) } : await parseLectureFileText(text)
+    if (!('lecture' in read) || 'lines' in read.lecture) return undefined
     const { lecture } = read
     return { ...position, lecture, screen: screen && lectureHasScreen(lecture, screen) ? screen : undefined }
   } catch {

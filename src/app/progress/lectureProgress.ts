@@ -65,6 +65,8 @@ function findRecords({ lectures }: StudyProgress, studied: StudiedLecture): Stor
   const { isBuiltIn, lecture } = studied
   const records = lectures.filter((record) => isRecordOf(record, studied))
   if (records.length > 0 || isBuiltIn || lecture.id !== deriveIdFromTitle(lecture.title)) return records
+  // All local files share one storage, where the lectures of two courses may have the same stops.
+  if (import.meta.env.IS_SINGLE_FILE) return records
   // A file without IDs may have been renamed manually. It is recognized if it has every stop that the record names.
   const stops = listStops(studied)
   const fitsLecture = (record: StoredLectureProgress) => {

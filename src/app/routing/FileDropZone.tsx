@@ -16,7 +16,7 @@ export function FileDropZone() {
       <input
         ref={registerFilePickerElement}
         type="file"
-        accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log,.js,.mjs,.py,.ipynb,.gz,.csv,.tsv"
+        accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log,.js,.mjs,.py,.ipynb,.gz,.csv,.tsv,.html"
         multiple
         hidden
         aria-label="Scenario file"

@@ -16,7 +16,12 @@ const URL_WRITE_INTERVAL_ms = 300
 export const HOME_PATH = '/'
 
 export function getPathFromUrl(): string {
-  return location.hash.slice(1) || HOME_PATH
+  // The single file opens on its content.
+  return (
+    location.hash.slice(1) ||
+    (import.meta.env.IS_SINGLE_FILE && document.documentElement.dataset.startPath) ||
+    HOME_PATH
+  )
 }
 
 /** Writes the open run or page to the URL and to the browser's history. */

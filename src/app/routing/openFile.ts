@@ -22,7 +22,9 @@ import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
 import { importProgress, looksLikeProgressFile } from '../progress/progressFile.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
+import { readHtmlFile } from '../standalone/readHtmlFile.ts'
 import { openLabPage } from './links.ts'
+import { navigateToPath } from './openPath.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 
 /**
@@ -45,6 +47,14 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     const loaded = await import('./openPythonJob.ts').catch(() => undefined)
     if (loaded === undefined) return showError(['Check your connection, then try again.'])
     return isCurrent() ? loaded.openPythonJob([file, ...others]) : undefined
+  }
+  const isHtml = /\.html?$/i.test(file.name) && file.size <= MAX_FILE_BYTES
+  // The code below reports a file that cannot be read.
+  const content = isHtml ? readHtmlFile(await file.text().catch(() => '')) : undefined
+  if (content !== undefined) {
+    if ('refusal' in content) return showError([content.refusal])
+    if ('path' in content) return isCurrent() ? navigateToPath(content.path) : undefined
+    return openFile(new File([content.json], file.name, { type: 'application/json' }), others, isCurrent)
   }
   let text: string
   let parsed: ScenarioParseResult | PageRoute

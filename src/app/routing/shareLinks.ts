@@ -7,6 +7,9 @@ import { formatLink } from '../../store/url/link.ts'
 import { mainView } from '../../store/view.ts'
 import { formatPagePath } from './pagePath.ts'
 
+/** Whether the single file was opened without a server. A link to it is useless to others, and shows a private path. */
+export const IS_OPENED_FROM_DISK = import.meta.env.IS_SINGLE_FILE && !location.protocol.startsWith('http')
+
 /**
  * Returns the absolute URL of the current view, or undefined if nothing is open or the scenario is too large for a
  * link.
@@ -33,7 +36,7 @@ export function toAbsoluteLink(path: string): string {
 /** Returns whether the link works only on this computer. */
 export function isLocalOnlyLink(link: string): boolean {
   const { protocol, hostname } = new URL(link)
-  return protocol === 'file:' || /^(?:localhost|127\..*|\[::1\])$/.test(hostname)
+  return !protocol.startsWith('http') || /^(?:localhost|127\..*|\[::1\])$/.test(hostname)
 }
 
 /** Copies the link to the current step to the clipboard and shows a confirmation. */
@@ -84,8 +87,29 @@ async function copyForCurrentStep(
 export const copyPageLink = (description: string) =>
   copyToClipboardAndNotify('link', getCurrentLink() ?? location.href, description)
 
-/** Copies a text to the clipboard. The confirmation uses `description` to say what the text opens. */
-export async function copyToClipboardAndNotify(itemName: string, text: string, description: string): Promise<void> {
+/** Returns a function that downloads the single file, which opens on the view that is on screen now. */
+export function prepareFileOfCurrentView(description: string): () => void {
+  const title = document.title.replace(/ · Clusterscope$/, '')
+  const startPath = new URL(getCurrentLink() ?? location.href).hash.slice(1) || '/'
+  return async () =>
+    (await import('../standalone/downloadSingleFile.ts')).downloadSingleFile({ title, startPath }, description)
+}
+
+/**
+ * Copies a link or embed code to the clipboard. The confirmation uses `description` to say what the text opens. If the
+ * link would point to the disk, offers `downloadInstead`, which by default is a file that opens the current view.
+ */
+export async function copyToClipboardAndNotify(
+  itemName: string,
+  text: string,
+  description: string,
+  downloadInstead?: () => void,
+): Promise<void> {
+  if (IS_OPENED_FROM_DISK) {
+    const lines = [`Clusterscope runs from a file on your disk. Instead, share a file that opens ${description}.`]
+    const action = { label: 'Download the file', run: downloadInstead ?? prepareFileOfCurrentView(description) }
+    return void showInfoNotice(`The ${itemName} would work only on this computer`, lines, { action })
+  }
   try {
     await navigator.clipboard.writeText(text)
     showInfoNotice(`Copied the ${itemName}`, [

@@ -2,7 +2,7 @@ import { Component, type ReactNode } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { formatAppUrl } from '../routing/appCopy.ts'
-import { getCurrentLink } from '../routing/shareLinks.ts'
+import { getCurrentLink, IS_OPENED_FROM_DISK } from '../routing/shareLinks.ts'
 import styles from './ErrorBoundary.module.css'
 
 interface State {
@@ -50,9 +50,9 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode; rea
         )}
         <p>
           If the error happens again, <a href={formatAppUrl()}>go to the start page</a>. This is the link to the step
-          that failed:
+          that failed{IS_OPENED_FROM_DISK && ', without the folder and name of your file'}:
         </p>
-        <pre>{safeCurrentLink()}</pre>
+        <pre>{hideLocalPath(safeCurrentLink())}</pre>
         <details>
           <summary>Details</summary>
           <pre>{details}</pre>
@@ -61,6 +61,10 @@ export class ErrorBoundary extends Component<{ readonly children: ReactNode; rea
     )
   }
 }
+
+/** The user may send the text to others, and the path of a file on the disk often has the user's name. */
+const hideLocalPath = (text: string): string =>
+  IS_OPENED_FROM_DISK ? text.replaceAll(location.href.replace(/[?#].*/, ''), 'clusterscope.html') : text
 
 /** Returns the link to the current step. It must not throw, because the error page itself uses it. */
 function safeCurrentLink(): string {
@@ -77,5 +81,5 @@ function formatErrorMessage(error: unknown): string {
 
 function formatErrorDetails(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? error.message) : String(error)
-  return `${stack}\n\n${safeCurrentLink()}\n${navigator.userAgent}`
+  return hideLocalPath(`${stack}\n\n${safeCurrentLink()}\n${navigator.userAgent}`)
 }

@@ -3,11 +3,14 @@ import workers from 'virtual:bundled-workers'
 import '../styles/tokens.css'
 import '../styles/base.css'
 import './bundledWorker.ts'
+import { adaptToRestrictedFrame } from './restrictedFrame.ts'
 import { serveBundledFiles } from './serveBundledFiles.ts'
-import { readContent } from './singleFileHtml.ts'
+import { readContent, readStartPath } from './singleFileHtml.ts'
 
 function start(): Promise<unknown> | undefined {
   if (typeof document === 'undefined') return workers[self.name]?.()
+  adaptToRestrictedFrame()
+  document.documentElement.dataset.startPath = readStartPath() ?? ''
   return readContent('run') === undefined ? import('../main.tsx') : import('./showExportedRun.tsx')
 }
 

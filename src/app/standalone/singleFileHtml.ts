@@ -3,6 +3,9 @@ import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
 /** The name of the whole app as one HTML file, relative to the site. */
 export const SINGLE_FILE_NAME = 'clusterscope.html'
 
+/** The name in URL paths of the lecture or assignment inside the single file. */
+export const FILE_LECTURE_NAME = 'lecture/~file'
+
 /** The parts of the single file that the build creates. Each is safe to insert into the page as it is. */
 interface SingleFileParts {
   readonly policy: string
@@ -17,7 +20,7 @@ interface SingleFileParts {
 }
 
 /** A file opens on the content that it holds. The kind is the id of the element that holds the content. */
-type ContentKind = 'run' | 'lecture'
+type ContentKind = 'run' | 'lecture' | 'start-path'
 
 export const formatSingleFileHtml = ({ policy, icon, style, app, loader, licenses }: SingleFileParts): string =>
   `<!doctype html>
@@ -71,3 +74,12 @@ export const withContent = (html: string, kind: ContentKind, title: string, cont
 
 /** Returns the JSON text of this page's content, or undefined if the page has no content of that kind. */
 export const readContent = (kind: ContentKind): string | undefined => textOf(kind) || undefined
+
+/** Returns the URL path at which this page opens if its URL has none. */
+export function readStartPath(): string | undefined {
+  try {
+    return String(JSON.parse(textOf('start-path')))
+  } catch {
+    return readContent('lecture') && `/${FILE_LECTURE_NAME}`
+  }
+}

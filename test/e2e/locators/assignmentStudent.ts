@@ -27,5 +27,7 @@ export const student = {
   keepOwnAnswers: button('Keep this browser’s answers'),
   useAnswersOfFile: button('Use the file’s answers'),
   openAssignmentFirst: byText('open the link or file from your teacher'),
+  backToAssignment: button('Back to the assignment'),
+  home: byRole('link', 'Clusterscope'),
   storageWarning: byText('This browser cannot store your answers'),
 }

@@ -30,6 +30,9 @@ export const assignmentEditor = {
 export const handOut = {
   copyLink: button(/^Copy the students’ link/),
   downloadCopy: button(/^Download the students’ copy/),
+  downloadApp: button(/^Download the app with the assignment/),
+  linkToDisk: byText('The link would work only on this computer'),
+  downloadInstead: button('Download the file'),
   saveTeacherFile: button(/^Save the teacher’s file/),
   tryAsStudent: button(/^Try it as a student/),
   grade: button(/^Grade hand-ins/),

@@ -11,9 +11,9 @@ interface AssignmentChoices {
   readonly items?: readonly string[]
 }
 
-/** Creates an assignment on the Teach page, and leaves it open in the editor. */
-export async function createAssignment(page: Page, { title, topics, items }: AssignmentChoices) {
-  await open(page, '#/teach')
+/** Creates an assignment on the Teach page, and leaves it open in the editor. `appUrl` replaces the site's URL. */
+export async function createAssignment(page: Page, { title, topics, items }: AssignmentChoices, appUrl?: string) {
+  await (appUrl ? page.goto(`${appUrl}#/teach`) : open(page, '#/teach'))
   await newAssignment.open(page).click()
   await newAssignment.title(page).fill(title)
   await newAssignment.topics(page).first().uncheck()
@@ -42,5 +42,7 @@ async function downloadFromEditor(page: Page, button: typeof handOut.downloadCop
 }
 
 export const downloadStudentCopy = (page: Page) => downloadFromEditor(page, handOut.downloadCopy)
+
+export const downloadAppWithAssignment = (page: Page) => downloadFromEditor(page, handOut.downloadApp)
 
 export const saveTeacherFile = (page: Page) => downloadFromEditor(page, handOut.saveTeacherFile)

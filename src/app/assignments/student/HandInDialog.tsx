@@ -7,6 +7,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
+import { isInSandboxedFrame } from '../../standalone/restrictedFrame.ts'
 import { ItemList } from './ItemList.tsx'
 import { type StudentItem, toAnswersById } from './itemAnswers.ts'
 import { isItemDone } from './itemLabels.ts'
@@ -27,7 +28,7 @@ interface HandInDialogProps {
 
 /** Lists the items that are not finished, and downloads the hand-in. */
 export function HandInDialog({ assignment, studentId, items, onOpen, onClose }: HandInDialogProps) {
-  const [isDownloaded, setIsDownloaded] = useState(false)
+  const [downloadedText, setDownloadedText] = useState<string>()
   const unfinished = items.filter((item) => !isItemDone(item))
   const fileName = `${toFileNamePart(assignment.title)}_${toFileNamePart(studentId)}.json`
   const download = () => {
@@ -39,7 +40,7 @@ export function HandInDialog({ assignment, studentId, items, onOpen, onClose }: 
       answers,
     })
     downloadFile(fileName, 'application/json', text)
-    setIsDownloaded(true)
+    setDownloadedText(text)
   }
   return (
     <ModalDialog title="Hand in" onClose={onClose}>
@@ -56,10 +57,16 @@ export function HandInDialog({ assignment, studentId, items, onOpen, onClose }: 
           Download the hand-in
         </Button>
         <p role="status">
-          {isDownloaded
+          {downloadedText
             ? `Now send ${fileName} to your teacher. If you change an answer, hand in again.`
             : 'Clusterscope sends nothing. Give the file to your teacher, for example through your course’s website.'}
         </p>
+        {downloadedText && isInSandboxedFrame() && (
+          <label className={styles.handInText}>
+            This site may block downloads. If none started, copy this text into a file named {fileName}.
+            <textarea readOnly rows={4} value={downloadedText} onFocus={({ target }) => target.select()} />
+          </label>
+        )}
       </div>
     </ModalDialog>
   )

@@ -4,10 +4,12 @@ import { parseHandIn } from '../../../assignments/parseHandIn.ts'
 import { isStudentCopy, type LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { showInfoNotice } from '../../../store/notices.ts'
+import { loadLectureOfFile } from '../../lecture/lectureOfFile.ts'
 import { USER_LECTURE_ID, useLecture } from '../../lecture/lectureStore.ts'
 import { showNoticeOnPage } from '../../lecture/loadLecture.ts'
 import { loadLectureByName, openLectureOverview } from '../../lecture/routing/lectureRoute.ts'
 import { LECTURE_URL_HANDLERS } from '../../lecture/routing/lectureRouting.ts'
+import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
 import { addMissingAnswers, listStudentItems, type StudentItem } from './itemAnswers.ts'
 import { readAssignmentPath, setStudentId } from './studentWork.ts'
 
@@ -19,11 +21,13 @@ export interface HandInConflict {
 
 export const useHandInConflict = create<{ readonly conflict?: HandInConflict | undefined }>()(() => ({}))
 
-/** Looks for the students' copy in this tab, among the copies that this browser has opened, and in the app. */
+/** Looks for the students' copy in this tab, in the single file, among the copies that this browser has opened, and in the app. */
 async function findStudentCopy(assignmentId: string): Promise<{ id: string; lecture: LectureDocument } | undefined> {
   const isWanted = (lecture: LectureDocument) => isStudentCopy(lecture) && lecture.id === assignmentId
   const open = useLecture.getState()
   if (open.lecture && isWanted(open.lecture)) return { id: open.id, lecture: open.lecture }
+  const ofFile = await loadLectureOfFile()
+  if (!('lines' in ofFile) && isWanted(ofFile)) return { id: FILE_LECTURE_NAME, lecture: ofFile }
   const id = readAssignmentPath(assignmentId) ?? assignmentId
   if (id === USER_LECTURE_ID || !LECTURE_URL_HANDLERS.isLecturePath(`/${id}`)) return undefined
   const lecture = await loadLectureByName(id)

@@ -53,7 +53,7 @@ export function AssignmentOverview({ assignment }: { assignment: LectureDocument
         </section>
         <aside className={guide.panel}>
           <h2>Hand out and grade</h2>
-          <p>Students open a link and hand in a file.</p>
+          <p>Students open a link or a file, and hand in their answers.</p>
           <HandOutActions assignment={assignment} />
         </aside>
       </div>

@@ -1,4 +1,4 @@
-import { ClipboardCheck, Download, Eye, KeyRound, Link } from 'lucide-react'
+import { ClipboardCheck, Download, Eye, FileDown, KeyRound, Link } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { Dialog } from '../../dialogs/Dialog.tsx'
@@ -8,6 +8,7 @@ import { openAsStudent } from '../student/openAsStudent.ts'
 import styles from './HandOutActions.module.css'
 import {
   copyStudentLink,
+  downloadAssignmentAsHtml,
   downloadStudentCopy,
   type PreparedHandOut,
   prepareHandOut,
@@ -45,6 +46,12 @@ export function HandOutActions({ assignment, onAction }: { assignment: LectureDo
             label="Copy the students’ link"
             hint="It has no answers. Also save the teacher’s file, below."
             onClick={act(() => copyStudentLink(assignment, prepared))}
+          />
+          <LinkRow
+            Icon={FileDown}
+            label="Download the app with the assignment"
+            hint="One HTML file without answers. It needs no website."
+            onClick={act(() => downloadAssignmentAsHtml(assignment, prepared))}
           />
           <LinkRow
             Icon={Download}

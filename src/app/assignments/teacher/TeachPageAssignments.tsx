@@ -2,8 +2,11 @@ import { ClipboardCheck, Plus } from 'lucide-react'
 import { useState } from 'react'
 import { findById } from '../../../engine/text/collections.ts'
 import { COURSE_TOPICS } from '../../../labs/catalog.ts'
+import { showLoadErrorNotice } from '../../../store/notices.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { editBuiltInLecture, editNewDraft } from '../../lecture/editor/openDraft.ts'
+import { loadBuiltInLecture } from '../../lecture/loadLecture.ts'
+import { downloadLectureAsHtml } from '../../lecture/routing/lectureLink.ts'
 import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
 import styles from '../../teach/TeachPage.module.css'
 import { LinkRow } from '../../topic/LinkRow.tsx'
@@ -43,7 +46,10 @@ export function PreparedAssignments() {
       <ul className={styles.drafts}>
         {BUILT_IN_ASSIGNMENTS.map(({ id, topic }) => {
           const title = findById(COURSE_TOPICS, topic)?.title
-          const copyLink = () => copyToClipboardAndNotify('link', toAbsoluteLink(`/${id}`), `the ${title} assignment`)
+          const download = () =>
+            void loadBuiltInLecture(id).then(downloadLectureAsHtml, () => showLoadErrorNotice('the assignment'))
+          const copyLink = () =>
+            copyToClipboardAndNotify('link', toAbsoluteLink(`/${id}`), `the ${title} assignment`, download)
           return (
             <li key={id} className={styles.actions} aria-label={`${title} assignment`}>
               <bdi>
@@ -51,6 +57,9 @@ export function PreparedAssignments() {
               </bdi>
               <Button weight="quiet" onClick={() => void copyLink()}>
                 Copy the students’ link
+              </Button>
+              <Button weight="quiet" title="Download the app with the assignment as one HTML file" onClick={download}>
+                Download
               </Button>
               <Button weight="quiet" onClick={() => editBuiltInLecture(id)}>
                 Edit a copy

@@ -12,6 +12,7 @@ import { USER_LECTURE_ID } from '../../lecture/lectureStore.ts'
 import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
 import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
+import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
 
 /** The students' copy, or else the reasons why the assignment cannot be handed out. */
 export interface PreparedHandOut {
@@ -49,16 +50,35 @@ function formatStudentPath(studentCopy: unknown): string | undefined {
   return path.length > MAX_LINK_LENGTH ? undefined : path
 }
 
-export function copyStudentLink(assignment: LectureDocument, { studentCopy, refusals }: PreparedHandOut): void {
-  if (refusals.length > 0) return void showErrorNotice('This assignment cannot be handed out yet', refusals)
+const describeStudentCopy = (assignment: LectureDocument): string =>
+  `the students’ copy of “${formatTitleOrUntitled(assignment)}”, which has no answers`
+
+const showRefusals = (refusals: readonly string[]): void =>
+  void showErrorNotice('This assignment cannot be handed out yet', refusals)
+
+/** Downloads the whole app with the students' copy inside it. */
+export function downloadAssignmentAsHtml(
+  assignment: LectureDocument,
+  { studentCopy, refusals }: PreparedHandOut,
+): void {
+  if (refusals.length > 0) return showRefusals(refusals)
+  void downloadSingleFile(
+    { title: formatTitleOrUntitled(assignment), lecture: studentCopy },
+    describeStudentCopy(assignment),
+  )
+}
+
+export function copyStudentLink(assignment: LectureDocument, prepared: PreparedHandOut): void {
+  const { studentCopy, refusals } = prepared
+  if (refusals.length > 0) return showRefusals(refusals)
+  const download = () => downloadAssignmentAsHtml(assignment, prepared)
   const path = formatStudentPath(studentCopy)
   if (path === undefined) {
-    const action = { label: 'Download the students’ copy', run: () => downloadStudentCopy(assignment, studentCopy) }
+    const action = { label: 'Download the file', run: download }
     showErrorNotice('This assignment is too large for a link', ['Give your students the file instead.'], { action })
     return
   }
-  const description = `the students’ copy of “${formatTitleOrUntitled(assignment)}”, which has no answers`
-  void copyToClipboardAndNotify('link', toAbsoluteLink(path), description)
+  void copyToClipboardAndNotify('link', toAbsoluteLink(path), describeStudentCopy(assignment), download)
 }
 
 export function saveTeacherFile(assignment: LectureDocument): void {

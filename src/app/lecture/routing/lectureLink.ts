@@ -1,27 +1,34 @@
-import { type LectureDocument, type LectureStop, lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
+import {
+  isStudentCopy,
+  type LectureDocument,
+  type LectureStop,
+  lectureToJsonValue,
+} from '../../../engine/lecture/lecture.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { compressForUrl } from '../../../store/url/urlCompression.ts'
-import { copyStudentLink, prepareHandOut } from '../../assignments/teacher/handOut.ts'
+import { copyStudentLink, downloadAssignmentAsHtml, prepareHandOut } from '../../assignments/teacher/handOut.ts'
 import { isOwnAssignment } from '../../assignments/teacher/isOwnAssignment.ts'
 import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
+import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
+import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
 import { formatTitleOrUntitled } from '../editor/draftList.ts'
+import { findIncludedLectureName } from '../lectureOfFile.ts'
 import { USER_LECTURE_ID } from '../lectureStore.ts'
-import { findBuiltInLectureId } from '../loadLecture.ts'
 import { withoutNotes, withoutNotesInScenario } from '../speakerNotes.ts'
 
 /**
- * Returns the URL path that opens a lecture's overview. For a lecture that is not built in, the path contains the whole
+ * Returns the URL path that opens a lecture's overview. For a lecture that does not come with the app, the path contains the whole
  * lecture in compressed form. The path of a teacher's assignment works only in this tab, so that a URL from the address
  * bar cannot give the answers away.
  */
 export function formatLecturePath(lecture: LectureDocument): string {
   if (isOwnAssignment(lecture)) return `/${USER_LECTURE_ID}`
-  return `/${findBuiltInLectureId(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(lectureToJsonValue(lecture))}`}`
+  return `/${findIncludedLectureName(lecture) ?? `${USER_LECTURE_ID}/~${compressForUrl(lectureToJsonValue(lecture))}`}`
 }
 
 /** Removes the speaker notes, including those in the key steps of embedded scenarios. */
-function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
+export function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
   const forStudents = ({ scenario, beats, ...stop }: LectureStop): LectureStop => ({
     ...stop,
     ...(scenario && {
@@ -35,20 +42,36 @@ function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
   }
 }
 
+const describeCopyWithoutNotes = (lecture: LectureDocument): string =>
+  `a copy of “${formatTitleOrUntitled(lecture)}” without the speaker notes`
+
 /** Copies the students' link to a lecture, unless the link is so long that the app would refuse to open it. */
 export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
   if (isOwnAssignment(lecture)) {
     void prepareHandOut(lecture).then((prepared) => copyStudentLink(lecture, prepared))
     return
   }
-  // A built-in lecture is public, and its link has only its name.
-  const isBuiltIn = findBuiltInLectureId(lecture) !== undefined
-  const path = formatLecturePath(isBuiltIn ? lecture : withoutSpeakerNotes(lecture)) + suffix
+  // A lecture that comes with the app is open to every visitor, and its link has only its name.
+  const isIncluded = findIncludedLectureName(lecture) !== undefined
+  const path = formatLecturePath(isIncluded ? lecture : withoutSpeakerNotes(lecture)) + suffix
+  const download = () => void downloadLectureAsHtml(lecture, suffix)
   if (path.length > MAX_LINK_LENGTH) {
-    showErrorNotice('This lecture is too large for a link', ['Save the lecture as a file and share the file instead.'])
+    const action = { label: 'Download the file', run: download }
+    showErrorNotice('This lecture is too large for a link', ['Give your students a file instead.'], { action })
     return
   }
-  const title = `“${formatTitleOrUntitled(lecture)}”`
-  const description = isBuiltIn ? title : `a copy of ${title} without the speaker notes`
-  void copyToClipboardAndNotify('link', toAbsoluteLink(path), description)
+  const description = isIncluded ? `“${formatTitleOrUntitled(lecture)}”` : describeCopyWithoutNotes(lecture)
+  void copyToClipboardAndNotify('link', toAbsoluteLink(path), description, download)
+}
+
+/** Downloads the whole app with the students' version of a lecture or an assignment. `suffix` names its first screen. */
+export async function downloadLectureAsHtml(lecture: LectureDocument, suffix = ''): Promise<void> {
+  if (lecture.assignment && !isStudentCopy(lecture))
+    return downloadAssignmentAsHtml(lecture, await prepareHandOut(lecture))
+  const content = {
+    title: formatTitleOrUntitled(lecture),
+    lecture: lectureToJsonValue(withoutSpeakerNotes(lecture)),
+    startPath: suffix ? `/${FILE_LECTURE_NAME}${suffix}` : undefined,
+  }
+  await downloadSingleFile(content, describeCopyWithoutNotes(lecture))
 }

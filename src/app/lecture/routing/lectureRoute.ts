@@ -11,6 +11,8 @@ import { readStudentId } from '../../assignments/student/studentWork.ts'
 import type { LinkOpeningError } from '../../routing/linkTarget.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import type { LecturePathOpening } from '../../routing/UrlPathOpener.ts'
+import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
+import { loadLectureOfFile } from '../lectureOfFile.ts'
 import { isInLecture, USER_LECTURE_ID, useLecture } from '../lectureStore.ts'
 import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings, showNoticeOnPage } from '../loadLecture.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
@@ -90,6 +92,7 @@ async function showChangedScreen(screen: LectureScreen, view: string, openView: 
 export async function loadLectureByName(name: string): Promise<LectureDocument | LinkOpeningError> {
   const [id = '', data] = name.split('/')
   try {
+    if (name === FILE_LECTURE_NAME) return await loadLectureOfFile()
     if (id !== USER_LECTURE_ID) {
       const builtIn = await loadBuiltInLecture(id)
       if (!builtIn.assignment) return builtIn

@@ -1,0 +1,45 @@
+import { LECTURE_LIMITS } from '../../engine/lecture/lectureSchema.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
+import { formatWithSeparators } from '../../engine/text/plural.ts'
+import { showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { downloadFile } from '../../ui/dom/download.ts'
+import { formatFileName } from '../routing/downloadScenario.ts'
+import { toScriptSafeJson } from './htmlEscaping.ts'
+import { loadSingleFileHtml, withContent } from './singleFileHtml.ts'
+
+interface SingleFileContent {
+  readonly title: string
+  /** The JSON value of a lecture file. Everybody who gets the file can read all of it. */
+  readonly lecture?: unknown
+  /** The URL path at which the file opens. By default, it opens at the lecture's overview. */
+  readonly startPath?: string | undefined
+}
+
+/** Returns the whole app as one HTML file that opens on the content. */
+export async function createSingleFile({ title, lecture, startPath }: SingleFileContent): Promise<string> {
+  if (lecture !== undefined && toScriptSafeJson(lecture).length > LECTURE_LIMITS.characters)
+    throw new Error(`the lecture has more than ${formatWithSeparators(LECTURE_LIMITS.characters)} characters.`)
+  const app = await loadSingleFileHtml()
+  const html = lecture === undefined ? app : withContent(app, 'lecture', title, lecture)
+  return startPath === undefined ? html : withContent(html, 'start-path', title, startPath)
+}
+
+/** Downloads the single file. The confirmation uses `description` to say what the file opens. */
+export async function downloadSingleFile(content: SingleFileContent, description: string): Promise<void> {
+  const name = formatFileName(content.title, 'html')
+  let isCanceled = false
+  const cancel = () => {
+    isCanceled = true
+  }
+  const progressId = showInfoNotice(`Preparing ${name}…`, [], { action: { label: 'Cancel', run: cancel } })
+  try {
+    const html = await createSingleFile(content)
+    if (isCanceled) return
+    downloadFile(name, 'text/html', html)
+    showInfoNotice(`Exported ${name}`, [`It opens ${description}.`, 'It works offline, but cannot run Python.'])
+  } catch (error) {
+    showErrorNotice(`Could not export ${name}`, [`The export failed: ${thrownErrorMessage(error)}`])
+  } finally {
+    useNotices.getState().dismiss(progressId)
+  }
+}
