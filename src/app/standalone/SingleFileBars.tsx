@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react'
 import { isStudentCopy, type LectureDocument } from '../../engine/lecture/lecture.ts'
+import { writeToStorage } from '../../store/drafts/browserStorage.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -7,7 +8,6 @@ import { HandInDialog } from '../assignments/student/HandInDialog.tsx'
 import { listStudentItems, type StudentItem } from '../assignments/student/itemAnswers.ts'
 import { readStudentId, useWorkRevision } from '../assignments/student/studentWork.ts'
 import { saveTeacherFile } from '../assignments/teacher/handOut.ts'
-import styles from '../lecture/editor/components/AddStepToLectureBar.module.css'
 import { saveDraftAsFile, withLectureOfDraft } from '../lecture/editor/editorActions.ts'
 import { useLectureEditor } from '../lecture/editor/editorStore.ts'
 import { loadLectureOfFile } from '../lecture/lectureOfFile.ts'
@@ -16,8 +16,17 @@ import { studyLecture } from '../lecture/study/studyLecture.ts'
 import { exportProgress } from '../progress/progressFile.ts'
 import { downloadScenario } from '../routing/downloadScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
-import { isInSandboxedFrame, isStorageBlocked } from './restrictedFrame.ts'
+import { isInSandboxedFrame } from './restrictedFrame.ts'
+import styles from './SingleFileBars.module.css'
 import { FILE_LECTURE_NAME } from './singleFileHtml.ts'
+
+/** Whether the browser refuses every value, unlike a storage that is nearly full. */
+function isStorageBlocked(): boolean {
+  const key = 'clusterscope.probe'
+  if (!writeToStorage(() => localStorage, key, '', 'alreadyShown')) return true
+  localStorage.removeItem(key)
+  return false
+}
 
 /** The bars below the header that only the single file has. */
 export function SingleFileBars() {

@@ -3,18 +3,6 @@
 /** Whether the page is in an iframe that has no origin. A page cannot find out what else its sandbox forbids. */
 export const isInSandboxedFrame = (): boolean => window.parent !== window && window.origin === 'null'
 
-/** Whether the browser refuses every value, unlike a storage that is nearly full. */
-export function isStorageBlocked(): boolean {
-  const key = 'clusterscope.probe'
-  try {
-    localStorage.setItem(key, '')
-    localStorage.removeItem(key)
-    return false
-  } catch {
-    return true
-  }
-}
-
 /** Without `allow-forms`, the browser fires no `submit` event. The app's forms send nothing, so they need only the event. */
 function submitFormsByScript(): void {
   const submit = (form: HTMLFormElement, submitter: HTMLElement | null = null) => {

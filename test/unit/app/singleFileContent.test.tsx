@@ -41,7 +41,7 @@ async function openSingleFile(url: string, lecture?: unknown) {
   const { useNotices } = await import('../../../src/store/notices.ts')
   return {
     loaded: (await loadLectureOfFile()) as LectureDocument,
-    copy: vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue(),
+    copy: vi.spyOn(navigator.clipboard, 'writeText').mockReset().mockResolvedValue(),
     async acceptOfferedFile() {
       useNotices.getState().notices.at(-1)?.action?.run()
       await vi.waitUntil(() => downloads.length > 0, 30_000)
@@ -53,7 +53,6 @@ async function openSingleFile(url: string, lecture?: unknown) {
 afterEach(() => {
   vi.unstubAllEnvs()
   vi.unstubAllGlobals()
-  vi.restoreAllMocks()
   sessionStorage.clear()
 })
 
@@ -90,7 +89,6 @@ test('on a server, the link to the lecture of a file is short and keeps the quer
 test('the error page does not show the local path', async () => {
   await openSingleFile(`${ON_DISK}#/teach`)
   const { ErrorBoundary } = await import('../../../src/app/shell/ErrorBoundary.tsx')
-  vi.spyOn(console, 'error').mockReturnValue()
   const Failing = () => {
     throw Object.assign(new Error('Failed'), { stack: `render@${ON_DISK}:1:2` })
   }
@@ -99,6 +97,7 @@ test('the error page does not show the local path', async () => {
       <Failing />
     </ErrorBoundary>,
   )
+  vi.mocked(console.error).mockClear()
   expect(container.textContent).toContain('clusterscope.html#/teach')
   expect(container.textContent).not.toContain('/ada/')
 })
