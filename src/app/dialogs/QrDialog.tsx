@@ -29,7 +29,8 @@ export function QrDialog() {
         <QrCode link={link} className={styles.code}>
           {link !== undefined && <QrCaption link={link} />}
         </QrCode>
-        {IS_OPENED_FROM_DISK && link !== undefined ? (
+        {/* The first condition keeps the code for this button out of the site's first load. */}
+        {import.meta.env.IS_SINGLE_FILE && IS_OPENED_FROM_DISK && link !== undefined ? (
           <Button onClick={downloadFileOfView}>Download the file</Button>
         ) : (
           !hasCode && (
