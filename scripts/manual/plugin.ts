@@ -3,7 +3,7 @@ import type { Plugin } from 'vite'
 import { buildManual } from './build.ts'
 import { MANUAL_FOLDER } from './links.ts'
 
-const CONTENT_TYPES: Readonly<Record<string, string>> = {
+export const CONTENT_TYPES: Readonly<Record<string, string>> = {
   '.css': 'text/css; charset=utf-8',
   '.html': 'text/html; charset=utf-8',
   '.png': 'image/png',

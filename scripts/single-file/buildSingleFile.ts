@@ -6,6 +6,7 @@ import { formatSingleFileHtml } from '../../src/app/standalone/singleFileHtml.ts
 import { sourcePlugins } from '../sourcePlugins.ts'
 import { bundledFilesPlugin } from './bundledFilesPlugin.ts'
 import { bundledWorkersPlugin } from './bundledWorkersPlugin.ts'
+import { bundleManual } from './bundleManual.ts'
 
 /**
  * Removes the QuickJS loader's reference to its WebAssembly file. The loader never uses this reference, because
@@ -90,6 +91,7 @@ export async function buildSingleFile(): Promise<string> {
     icon: `data:image/svg+xml;base64,${readFileSync('public/icons/icon.svg', 'base64')}`,
     style,
     app: gzipSync(app.script).toString('base64'),
+    manual: gzipSync(JSON.stringify(bundleManual())).toString('base64'),
     loader,
     licenses: [app.readAsset('licenses.txt'), ...fontLicenses].join('\n').replaceAll('<', '‹'),
   })

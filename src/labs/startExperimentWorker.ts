@@ -1,8 +1,9 @@
 import type { ExperimentJob, ExperimentJobReport } from '../experiments/experimentJob.ts'
+import { adviseOnBlockedCode } from '../store/worker/adviseOnBlockedCode.ts'
 import { runWorkerTask } from '../store/worker/runWorkerTask.ts'
 import type { runExperimentJobInWorker } from './experimentWorker.ts'
 
-const LOAD_ERROR = 'The code that runs experiments could not be loaded. Check your connection'
+const describeLoadError = () => `The code that runs experiments could not be loaded. ${adviseOnBlockedCode()}`
 
 /**
  * Runs a job in its own web worker, so that the page stays responsive.
@@ -17,6 +18,6 @@ export function startExperimentWorker(job: ExperimentJob, report: (report: Exper
   })
   return runWorkerTask<typeof runExperimentJobInWorker>(worker, job, {
     onProgress: report,
-    onError: (message) => report({ kind: 'failed', why: message || LOAD_ERROR }),
+    onError: (message) => report({ kind: 'failed', why: message || describeLoadError() }),
   })
 }

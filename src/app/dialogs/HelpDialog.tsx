@@ -85,7 +85,8 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
             <p>Drop a text file on the page to count its words with MapReduce.</p>
             <p>Your data never leaves this device. When you share a link, the scenario is stored in the link itself.</p>
             <p>
-              <a href="licenses.txt">Licenses</a> of the open-source packages that Clusterscope uses.
+              <a href={import.meta.env.IS_SINGLE_FILE ? userManualUrl('licenses') : 'licenses.txt'}>Licenses</a> of the
+              open-source packages that Clusterscope uses.
             </p>
             <p>This is Clusterscope {APP_VERSION}.</p>
           </section>

@@ -13,9 +13,12 @@ const TEXTS: Readonly<Record<OfflineState, string>> = {
   ready: 'Ready for offline use. Python works offline after its first use.',
 }
 
+const SINGLE_FILE_TEXT = 'This file works offline from your disk. It does not include Python.'
+
 /** Says whether the app works without a network, and offers the download if the app does not start it itself. */
 export function OfflineStatus() {
   const state = useOfflineState()
+  if (import.meta.env.IS_SINGLE_FILE) return <p className={styles.status}>{SINGLE_FILE_TEXT}</p>
   return (
     <p className={styles.status} data-offline={state}>
       <span role="status">{TEXTS[state]}</span>

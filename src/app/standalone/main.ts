@@ -2,6 +2,7 @@
 import workers from 'virtual:bundled-workers'
 import '../styles/tokens.css'
 import '../styles/base.css'
+import './startup.css'
 import './bundledWorker.ts'
 import { adaptToRestrictedFrame } from './restrictedFrame.ts'
 import { serveBundledFiles } from './serveBundledFiles.ts'

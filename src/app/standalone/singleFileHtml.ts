@@ -14,6 +14,8 @@ interface SingleFileParts {
   readonly style: string
   /** The app's script, compressed with gzip and encoded as Base64. */
   readonly app: string
+  /** The manual as JSON, packed like the app. It is separate so that the app and its workers need not read it. */
+  readonly manual: string
   /** The script that unpacks and starts the app. */
   readonly loader: string
   readonly licenses: string
@@ -22,7 +24,7 @@ interface SingleFileParts {
 /** A file opens on the content that it holds. The kind is the id of the element that holds the content. */
 type ContentKind = 'run' | 'lecture' | 'start-path'
 
-export const formatSingleFileHtml = ({ policy, icon, style, app, loader, licenses }: SingleFileParts): string =>
+export const formatSingleFileHtml = ({ policy, icon, style, app, manual, loader, licenses }: SingleFileParts): string =>
   `<!doctype html>
 <html lang="en">
 <head>
@@ -32,14 +34,16 @@ export const formatSingleFileHtml = ({ policy, icon, style, app, loader, license
 <meta name="color-scheme" content="light dark">
 <title>Clusterscope</title>
 <link id="icon" rel="icon" href="${icon}">
+<script id="loader">${loader}</script>
 <style id="style">${style}</style>
 </head>
 <body>
-<div id="root"></div>
 <noscript>Clusterscope runs its simulations in the browser and needs JavaScript.</noscript>
+<div id="root"><p id="startup" role="status">Loading Clusterscope…</p></div>
 <script id="licenses" type="text/plain">${licenses}</script>
 <script id="app" type="application/gzip">${app}</script>
-<script id="loader">${loader}</script>
+<script id="manual" type="application/gzip">${manual}</script>
+<template id="end"></template>
 </body>
 </html>
 `
@@ -55,6 +59,7 @@ export async function loadSingleFileHtml(): Promise<string> {
       icon: attributeOf('icon', 'href'),
       style: textOf('style'),
       app: textOf('app'),
+      manual: textOf('manual'),
       loader: textOf('loader'),
       licenses: textOf('licenses'),
     })
@@ -62,6 +67,9 @@ export async function loadSingleFileHtml(): Promise<string> {
   if (!response?.ok) throw new Error('the app could not be loaded. Check your connection, then try again.')
   return response.text()
 }
+
+/** Removes the manual, which is a quarter of the single file. */
+export const withoutManual = (html: string): string => html.replace(/(<script id="manual"[^>]*>)[^<]*/, '$1')
 
 /** Returns the single file with content that it opens on. */
 export const withContent = (html: string, kind: ContentKind, title: string, content: unknown): string =>

@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { adviseOnBlockedCode } from '../../store/worker/adviseOnBlockedCode.ts'
 import { useWorkerTask } from '../../ui/hooks/useWorkerTask.ts'
 import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
 import type { simulateDeliveryOrders, WhatIfProgressReport } from './simulateOrders.ts'
@@ -23,7 +24,7 @@ export function useWhatIfSimulation(scenario: Scenario, step: number): WhatIfSim
   const addReport = (report: WhatIfProgressReport) => setSimulation((before) => withReport(before, report))
   useWorkerTask<typeof simulateDeliveryOrders>(createWorker, simulation.state === 'working' ? request : undefined, {
     onProgress: addReport,
-    onError: (message) => addReport({ error: message || 'the simulator did not load. Check your connection' }),
+    onError: (message) => addReport({ error: message || `the simulator did not load. ${adviseOnBlockedCode()}` }),
   })
   return { ...simulation, cancel: () => setSimulation({ ...simulation, state: 'cancelled' }) }
 }

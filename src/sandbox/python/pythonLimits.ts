@@ -6,3 +6,6 @@ export const PYTHON_TIME_LIMIT_SECONDS = 20
 export const PYTHON_MEMORY_LIMIT_MB = 512
 /** Applies to the result of each call, and separately to all text on the real `stdout` and `stderr`. */
 export const PYTHON_OUTPUT_LIMIT_MB = 32
+
+export const PYTHON_MISSING_MESSAGE =
+  'This HTML file does not include Python, so it cannot run Python code. Use JavaScript, or run your code on a Clusterscope website.'

@@ -3,7 +3,12 @@ import { fieldsOf } from '../../engine/text/fields.ts'
 import { MAX_EXCEPTION_MESSAGE_LENGTH } from '../limits.ts'
 import { createPythonDownloadError, downloadPython } from './downloadPython.ts'
 import { PythonSandbox } from './PythonSandbox.ts'
-import { PYTHON_MEMORY_LIMIT_MB, PYTHON_OUTPUT_LIMIT_MB, PYTHON_TIME_LIMIT_SECONDS } from './pythonLimits.ts'
+import {
+  PYTHON_MEMORY_LIMIT_MB,
+  PYTHON_MISSING_MESSAGE,
+  PYTHON_OUTPUT_LIMIT_MB,
+  PYTHON_TIME_LIMIT_SECONDS,
+} from './pythonLimits.ts'
 import type { PythonFailureKind, PythonFiles, PythonWorkRequest } from './pythonMessages.ts'
 
 /** A fresh Python interpreter for one run of the user's program. */
@@ -135,11 +140,7 @@ export async function withPython<T>(
   work: (python: PythonSession) => Promise<T>,
   { signal = new AbortController().signal, onProgress }: PythonSessionOptions = {},
 ): Promise<T> {
-  if (import.meta.env.IS_SINGLE_FILE) {
-    throw new UserCodeError(
-      'This single HTML file does not include Python. Use JavaScript, or run your Python code in a hosted copy of Clusterscope or on the command line.',
-    )
-  }
+  if (import.meta.env.IS_SINGLE_FILE) throw new UserCodeError(PYTHON_MISSING_MESSAGE)
   onProgress?.({ text: 'Starting Python…', fraction: null })
   files ??= await downloadPython(signal, (fraction) => onProgress?.({ text: 'Downloading Python…', fraction })).catch(
     () => {

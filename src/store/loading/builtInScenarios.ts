@@ -30,6 +30,7 @@ async function load(url: URL): Promise<ScenarioLoadResult> {
   try {
     const response = await fetch(url)
     if (!response.ok) {
+      if (import.meta.env.IS_SINGLE_FILE) return failure('This HTML file does not include that scenario.')
       return failure(`The server returned status ${response.status} for ${url.pathname}.`, 'Reload the page.')
     }
     text = await readResponseText(response, MAX_SCENARIO_CHARACTERS)

@@ -47,6 +47,8 @@ export async function fetchTextFile(name: string): Promise<string> {
   } catch {
     throw new Error(`Could not load ${name}. Check your connection, then try again.`)
   }
+  if (import.meta.env.IS_SINGLE_FILE && !response.ok)
+    throw new Error(`This HTML file does not include ${name}, and it cannot load other files.`)
   if (!response.ok) throw new Error(`The server returned status ${response.status} for ${name}.`)
   const text = await readResponseText(response, MAX_SCENARIO_CHARACTERS)
   if (text === undefined) throw new Error(`${name} is too large to load.`)

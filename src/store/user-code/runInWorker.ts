@@ -7,7 +7,7 @@ import type { precomputeUserFunctionsTask } from './worker.ts'
 /** A notice with a Cancel button appears if the worker has not finished after this time. */
 const NOTICE_DELAY_ms = 700
 
-/** Returns undefined if the browser does not allow the page to start a worker, as in an exported HTML file. */
+/** Returns undefined if the browser does not allow the page to start a worker. */
 function startWorker(): Worker | undefined {
   try {
     return new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })

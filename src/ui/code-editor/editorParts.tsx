@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react'
+import { PYTHON_MISSING_MESSAGE } from '../../sandbox/python/pythonLimits.ts'
 import { Button } from '../controls/Button.tsx'
 import { userManualUrl } from '../manualUrl.ts'
 import styles from './EditorDialog.module.css'
@@ -9,6 +10,14 @@ export function UserManualLink({ page, children }: { page: string; children: Rea
     <a href={userManualUrl(page)} target="_blank" rel="noreferrer">
       {children}
     </a>
+  )
+}
+
+export function PythonMissingNotice() {
+  return (
+    <p className={styles.error} role="alert">
+      {PYTHON_MISSING_MESSAGE}
+    </p>
   )
 }
 

@@ -9,6 +9,7 @@ import { useSessionStore } from '../../../store/session/session.ts'
 import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
+import { PythonMissingNotice } from '../../../ui/code-editor/editorParts.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import {
   appendFileWithValidHdfsName,
@@ -72,6 +73,7 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
   const { draft, earlierDrafts } = drafts
   const { isPython, python = EMPTY_PYTHON_JOB } = draft
   const isProgram = isPython && draft.program !== undefined
+  const isPythonMissing = import.meta.env.IS_SINGLE_FILE && isPython
   const [wantedJob, selectJob] = useState(0)
   const [error, setError] = useState<JobDraftError>()
   const [unrecorded, setUnrecorded] = useState<UnrecordedPythonJob>()
@@ -154,7 +156,7 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
   const start = useEffectEvent(() => {
     const { opened } = session.getState()
     const failure = opened?.protocol.progress?.userCodeFailure?.(opened.recording.frame(opened.length))
-    if (runsAtOnce) runPython(true)
+    if (runsAtOnce && !isPythonMissing) runPython(true)
     else if (failure !== undefined && !isEdited && !isPython) ifDraftWorks(() => {})
   })
   useEffect(() => queueMicrotask(() => start()), [])
@@ -239,7 +241,8 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
             ))}
           </div>
         )}
-        <Button weight="solid" onClick={() => (isPython ? runPython() : ifDraftWorks(run))}>
+        {isPythonMissing && <PythonMissingNotice />}
+        <Button weight="solid" disabled={isPythonMissing} onClick={() => (isPython ? runPython() : ifDraftWorks(run))}>
           {isProgram ? 'Run this program' : isPython ? 'Run these scripts' : 'Run these functions'}
         </Button>
         {!isProgram && (

@@ -15,6 +15,7 @@ import {
 import { loadMapReduceSandbox } from '../../../protocols/mapreduce/user-functions/sandbox.ts'
 import { explainErrorCausedByPasting } from '../../../sandbox/pastedCode.ts'
 import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
+import { adviseOnBlockedCode } from '../../../store/worker/adviseOnBlockedCode.ts'
 import type { PythonScriptError } from '../python/PythonScriptError.ts'
 import type { MapReduceScenario } from '../typedRun.ts'
 import { JOB_FUNCTION_NAMES_IN_EDITOR } from './functionTemplates.ts'
@@ -60,7 +61,7 @@ export async function findErrorInJobDraft(
   try {
     await loadMapReduceSandbox(() => performance.now())
   } catch {
-    return generalJobDraftError('The JavaScript interpreter could not be loaded. Check your connection and try again.')
+    return generalJobDraftError(`The JavaScript interpreter could not be loaded. ${adviseOnBlockedCode()}.`)
   }
   try {
     const unchecked = createScenario()

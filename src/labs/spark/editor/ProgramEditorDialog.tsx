@@ -14,7 +14,7 @@ import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJa
 import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
-import { UserManualLink } from '../../../ui/code-editor/editorParts.tsx'
+import { PythonMissingNotice, UserManualLink } from '../../../ui/code-editor/editorParts.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -64,6 +64,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
   const check = useBackgroundCheckOfCodeDraft()
   const errorMark = useMemo(() => error && { line: error.line }, [error])
   const language = languageOfSparkDraft(draft)
+  const isPythonMissing = import.meta.env.IS_SINGLE_FILE && language === 'python'
   const otherLanguage = error && language === 'javascript' && detectNonJavaScriptLanguage(draft.program)
   const files = draft.files ?? listSparkInputFiles(scenario)
   const args = language === 'python' ? argumentsOfSparkDraft(draft, files) : undefined
@@ -180,7 +181,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
             <ProgramResults program={lastProgram} results={results} scrollsIntoView={!!failure?.whyNotRecorded} />
           )}
           <p className={styles.note}>
-            {HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>
+            {!isPythonMissing && HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>
           </p>
         </section>
         <InputFilesEditor
@@ -207,7 +208,8 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
             {results && results.output === '' && !results.writtenFiles && ' To see a result, print it.'}
           </p>
         )}
-        <Button weight="solid" onClick={run}>
+        {isPythonMissing && <PythonMissingNotice />}
+        <Button weight="solid" disabled={isPythonMissing} onClick={run}>
           Run this program
         </Button>
         <EditorStatusLine check={check} drafts={drafts}>

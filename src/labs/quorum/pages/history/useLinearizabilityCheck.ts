@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react'
+import { adviseOnBlockedCode } from '../../../../store/worker/adviseOnBlockedCode.ts'
 import { useWorkerTask } from '../../../../ui/hooks/useWorkerTask.ts'
 import type { checkUserHistory, LinearizabilityCheckInput, LinearizabilityCheckResult } from './checkUserHistory.ts'
 
@@ -9,7 +10,7 @@ type HistoryCheckState =
   | { readonly kind: 'failed'; readonly why: string }
 
 const INITIAL_STATE: HistoryCheckState = { kind: 'working', share: 0 }
-const LOAD_ERROR = 'The checker could not be loaded. Check your network connection'
+const describeLoadError = () => `The checker could not be loaded. ${adviseOnBlockedCode()}`
 
 const createWorker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })
 
@@ -21,7 +22,7 @@ export function useLinearizabilityCheck({ text, initial }: LinearizabilityCheckI
   useWorkerTask<typeof checkUserHistory>(createWorker, checkState.kind === 'cancelled' ? undefined : request, {
     onProgress: (share) => setCheckState({ kind: 'working', share }),
     onResult: setCheckState,
-    onError: (message) => setCheckState({ kind: 'failed', why: message || LOAD_ERROR }),
+    onError: (message) => setCheckState({ kind: 'failed', why: message || describeLoadError() }),
   })
   return {
     checkState,

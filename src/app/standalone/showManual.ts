@@ -1,0 +1,45 @@
+import { type BundledManual, parseManualFragment } from './bundledManual.ts'
+
+const createElement = (tag: string, textContent: string) => Object.assign(document.createElement(tag), { textContent })
+
+/** Replaces the app's styles, except for the fonts. The Content Security Policy allows a constructed style sheet. */
+function applyStyle(css: string): void {
+  const appStyle = document.getElementById('style')
+  const fonts = appStyle?.textContent.match(/@font-face\{[^}]*\}/g) ?? []
+  const sheet = new CSSStyleSheet()
+  sheet.replaceSync(fonts.join('') + css)
+  appStyle?.remove()
+  document.adoptedStyleSheets = [sheet]
+}
+
+/** Shows the page of the manual that the URL names, instead of the app, and follows the links between pages. */
+export function showManual(manual: BundledManual): void {
+  const pages = new Map(manual.pages)
+  const licenses = document.getElementById('licenses')?.textContent ?? ''
+  let shownPage: string | undefined
+
+  function showPage(): void {
+    const page = parseManualFragment(location.hash) ?? ''
+    // Within one page, the browser scrolls to the anchor itself.
+    if (page === shownPage) return
+    shownPage = page
+    document.body.innerHTML = pages.get(page) ?? pages.get('index') ?? ''
+    const main = document.querySelector('main')
+    if (!pages.has(page)) document.querySelector('.outline')?.remove()
+    if (page === 'licenses') main?.replaceChildren(createElement('h1', 'Licenses'), createElement('pre', licenses))
+    else if (!pages.has(page)) main?.prepend(createElement('blockquote', `The manual has no page “${page}”.`))
+    const heading = document.querySelector('h1')
+    document.title = page === 'index' ? 'Clusterscope manual' : `${heading?.textContent} · Clusterscope manual`
+    const target = document.getElementById(location.hash.slice(1))
+    // The clicked link is gone, so keyboards and screen readers continue at the heading.
+    Object.assign(target ?? heading ?? document.body, { tabIndex: -1 }).focus({ preventScroll: true })
+    if (target === null) return scrollTo(0, 0)
+    // Fonts and pictures change the height of the text above the anchor.
+    const pictures = [...document.images].map((image) => image.decode())
+    void Promise.allSettled([document.fonts.ready, ...pictures]).then(() => target.scrollIntoView())
+  }
+
+  applyStyle(manual.style)
+  addEventListener('hashchange', showPage)
+  showPage()
+}
