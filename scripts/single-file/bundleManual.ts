@@ -26,7 +26,7 @@ function convertLink(url: string, page: string, files: ManualFiles): string {
 }
 
 /** Returns the body of a page of the site's manual, without references to other files. */
-function convertPage(page: string, files: ManualFiles): string {
+function convertPage(page: string, files: ManualFiles, maxPictureBytes: number): string {
   const [, body = ''] = /<body>(.*)<\/body>/s.exec(String(files.get(page))) ?? []
   const name = posix.basename(page, '.html')
   return (
@@ -36,7 +36,7 @@ function convertPage(page: string, files: ManualFiles): string {
       .replace(/(?<=<a [^>]*)href="([^"]+)"/g, (_, url) => convertLink(url, page, files))
       .replace(/(?<=<(?:h\d|nav) [^>]*?id=")[^"]+/g, (anchor) => formatManualFragment(name, anchor).slice(1))
       .replace(/<img src="([^"]+)" alt="([^"]*)"[^>]*>/g, (tag, url, alt) =>
-        readLinkedFile(url, files).length > MAX_PICTURE_BYTES
+        readLinkedFile(url, files).length > maxPictureBytes
           ? `<em>A large picture is left out to keep this file small. Its description: ${alt}</em>`
           : tag.replace(url, toDataUrl(url, files)),
       )
@@ -44,12 +44,12 @@ function convertPage(page: string, files: ManualFiles): string {
 }
 
 /** Converts the site's manual for the single file. */
-export function bundleManual(): BundledManual {
+export function bundleManual(maxPictureBytes = MAX_PICTURE_BYTES): BundledManual {
   const files = buildManual('.')
   const pages = [...files.keys()].filter((path) => path.endsWith('.html'))
   return {
     // The single file already has the fonts in the app's style sheet.
     style: String(files.get(STYLESHEET)).replace(/@font-face \{[^}]*\}/g, ''),
-    pages: pages.map((page) => [posix.basename(page, '.html'), convertPage(page, files)]),
+    pages: pages.map((page) => [posix.basename(page, '.html'), convertPage(page, files, maxPictureBytes)]),
   }
 }

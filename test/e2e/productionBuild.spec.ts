@@ -45,6 +45,12 @@ test('the theme is set before the app starts', async ({ page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark')
 })
 
+test('the single file has at most 15 MB', async ({ request }) => {
+  const response = await request.get('./clusterscope.html')
+  await expect(response).toBeOK()
+  expect((await response.body()).length).toBeLessThanOrEqual(15_000_000)
+})
+
 test('the license file lists every Workbox module in the service worker', async ({ request }) => {
   const read = async (file: string) => (await request.get(`./${file}`)).text()
   const library = /workbox-\w{8}/.exec(await read('sw.js'))?.[0]

@@ -12,6 +12,15 @@ function applyStyle(css: string): void {
   document.adoptedStyleSheets = [sheet]
 }
 
+/** After Back, returns to the position at which the user left the page. */
+async function scrollToPosition(anchor: HTMLElement | null): Promise<void> {
+  scrollTo(0, 0)
+  // Fonts and pictures change the height of the text.
+  await Promise.allSettled([document.fonts.ready, ...[...document.images].map((image) => image.decode())])
+  if (typeof history.state === 'number') scrollTo(0, history.state)
+  else anchor?.scrollIntoView()
+}
+
 /** Shows the page of the manual that the URL names, instead of the app, and follows the links between pages. */
 export function showManual(manual: BundledManual): void {
   const pages = new Map(manual.pages)
@@ -33,13 +42,11 @@ export function showManual(manual: BundledManual): void {
     const target = document.getElementById(location.hash.slice(1))
     // The clicked link is gone, so keyboards and screen readers continue at the heading.
     Object.assign(target ?? heading ?? document.body, { tabIndex: -1 }).focus({ preventScroll: true })
-    if (target === null) return scrollTo(0, 0)
-    // Fonts and pictures change the height of the text above the anchor.
-    const pictures = [...document.images].map((image) => image.decode())
-    void Promise.allSettled([document.fonts.ready, ...pictures]).then(() => target.scrollIntoView())
+    void scrollToPosition(target)
   }
 
   applyStyle(manual.style)
+  addEventListener('click', () => history.replaceState(scrollY, ''))
   addEventListener('hashchange', showPage)
   showPage()
 }

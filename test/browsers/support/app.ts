@@ -60,12 +60,17 @@ export class App {
   }
 
   /** Loads the page at a route such as `chord/chord-join-50/8`. */
-  async open(route: string, { isFirstVisit = false } = {}): Promise<void> {
+  async open(route: string, { isFirstVisit = false, page = this.#server } = {}): Promise<void> {
     await this.#collectErrors()
     // A new query forces a reload, which a new fragment alone does not.
-    await this.driver.goto(`${this.#server}?load=${++this.#loads}${isFirstVisit ? '&firstVisit' : ''}#/${route}`)
+    await this.driver.goto(`${page}?load=${++this.#loads}${isFirstVisit ? '&firstVisit' : ''}#/${route}`)
     await this.waitFor(selectors.readyPage)
     await this.settle()
+  }
+
+  /** Goes to a route without loading the page again. */
+  async goTo(route: string): Promise<void> {
+    await this.evaluate((hash) => location.assign(hash), `#/${route}`)
   }
 
   step(): Promise<number> {
@@ -116,6 +121,12 @@ export class App {
     await this.evaluate((wanted) => document.querySelector(wanted)?.scrollIntoView({ block: 'nearest' }), selector)
     await this.settle()
     await this.driver.click(await this.center(selector))
+  }
+
+  async moveSlider(selector: string, keys: readonly Key[]): Promise<void> {
+    await this.waitFor(selector)
+    await this.evaluate((wanted) => document.querySelector<HTMLElement>(wanted)?.focus(), selector)
+    for (const key of keys) await this.driver.press(key)
   }
 
   async closeDialog(): Promise<void> {

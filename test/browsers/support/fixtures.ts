@@ -1,4 +1,4 @@
-import { test as base, expect } from '@playwright/test'
+import { type Browser, test as base, expect } from '@playwright/test'
 import { findFirefox, findWebKit } from '../../../scripts/other-browsers.mjs'
 import { launchChromium } from '../drivers/chromium.ts'
 import type { Driver } from '../drivers/driver.ts'
@@ -8,12 +8,13 @@ import { App } from './app.ts'
 import { startProbeServer } from './probeServer.ts'
 
 export const ENGINES = ['Firefox', 'WebKit'] as const
-type Engine = (typeof ENGINES)[number]
+type Engine = (typeof ENGINES)[number] | 'Chromium'
 
 const LAUNCH_TIMEOUT_MS = 180_000
 
 /** Launches a browser. Returns undefined if it is not installed. */
-async function launch(engine: Engine, server: URL): Promise<Driver | undefined> {
+async function launch(engine: Engine, server: URL, chromium: Browser): Promise<Driver | undefined> {
+  if (engine === 'Chromium') return launchChromium(chromium)
   if (engine === 'Firefox') {
     const path = findFirefox()
     return path === undefined ? undefined : launchFirefox(path, server)
@@ -48,11 +49,11 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
     { scope: 'worker' },
   ],
   appIn: [
-    async ({ server }, provide) => {
+    async ({ browser, server }, provide) => {
       const apps = new Map<Engine, App | undefined>()
       await provide(async (engine) => {
         if (!apps.has(engine)) {
-          const driver = await launch(engine, server)
+          const driver = await launch(engine, server, browser)
           apps.set(engine, driver && new App(driver, server))
         }
         return apps.get(engine)
@@ -84,9 +85,9 @@ export const test = base.extend<TestFixtures, WorkerFixtures>({
   ],
 })
 
-/** Declares the same tests once for Firefox and once for WebKit. */
-export function inEachBrowser(declareTests: () => void): void {
-  for (const engine of ENGINES) {
+/** Declares the same tests once for each browser, by default for Firefox and WebKit. */
+export function inEachBrowser(declareTests: () => void, engines: readonly Engine[] = ENGINES): void {
+  for (const engine of engines) {
     test.describe(engine, () => {
       test.use({ engine })
       declareTests()

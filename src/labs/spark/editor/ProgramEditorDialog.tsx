@@ -38,8 +38,7 @@ import { type SparkProgramDraft, sparkProgramDraftStore } from './sparkProgramDr
 const HINTS = {
   javascript:
     'Create an RDD with sc.textFile or sc.parallelize. Only an action, such as collect or count, starts a job. A pair is an array: [key, value].',
-  python:
-    'Paste a PySpark program that uses RDDs, or drop its .py or .ipynb file here. The variable sc already exists. Python runs in your browser.',
+  python: `Paste a PySpark program that uses RDDs, or drop its .py or .ipynb file here. The variable sc already exists.${import.meta.env.IS_SINGLE_FILE ? '' : ' Python runs in your browser.'}`,
 }
 
 interface ProgramEditorProps {
@@ -181,7 +180,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
             <ProgramResults program={lastProgram} results={results} scrollsIntoView={!!failure?.whyNotRecorded} />
           )}
           <p className={styles.note}>
-            {!isPythonMissing && HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>
+            {HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>
           </p>
         </section>
         <InputFilesEditor
