@@ -15,8 +15,10 @@ export const BREAKPOINTS = {
   /** A desktop monitor or a full HD projector. */
   wide: '(min-width: 1680px)',
   /** A phone on its side. An upright phone is never short, because it has no width for two columns. */
-  short: '((max-height: 599px) and (orientation: landscape))',
-  'not-short': '((min-height: 600px) or (orientation: portrait))',
+  short: '((max-height: 599px) and (orientation: landscape) and ((min-width: 500px) or (min-height: 340px)))',
+  'not-short': '((min-height: 600px) or (orientation: portrait) or ((max-width: 499px) and (max-height: 339px)))',
+  /** A window at 400% zoom. It is not short either: it gets the layout of an upright phone, and scrolls. */
+  tiny: '((max-width: 499px) and (max-height: 339px))',
   /** An embed has one column in any orientation, so only its height matters. */
   'small-embed': '(max-height: 599px)',
   /** A small laptop, an older projector, or a phone whose browser shows its toolbars. */

@@ -21,10 +21,18 @@ export function usePageTitle(shown: PageRoute | undefined, lab: LabWithContents 
     if (title !== undefined) document.title = title
   }, [title])
   useEffect(() => {
-    if (before.current !== undefined && before.current !== page && document.activeElement === document.body) {
-      document.querySelector('main')?.focus({ preventScroll: true })
+    let frame = 0
+    const focusPage = () => {
+      // A preview in a frame must not take the focus from the editor around it.
+      if (document.activeElement !== document.body || !document.hasFocus()) return
+      const main = document.querySelector<HTMLElement>('main[tabindex]')
+      // The page's code may still be loading.
+      if (main) main.focus({ preventScroll: true })
+      else frame = requestAnimationFrame(focusPage)
     }
-    before.current = page
+    if (page && before.current && before.current !== page) focusPage()
+    before.current = page ?? before.current
+    return () => cancelAnimationFrame(frame)
   }, [page])
 }
 

@@ -10,7 +10,9 @@ const DARK_MEDIA_QUERY = '(prefers-color-scheme: dark)'
 function useEffectiveTheme(): 'light' | 'dark' {
   const theme = usePreferences((preferences) => preferences.theme)
   const systemIsDark = useMediaQuery(DARK_MEDIA_QUERY)
-  if (theme !== 'system') return theme
+  // Forced colors replace the background, but not the colors of a figure. So these must follow the system.
+  const hasForcedColors = useMediaQuery('(forced-colors: active)')
+  if (theme !== 'system' && !hasForcedColors) return theme
   return systemIsDark ? 'dark' : 'light'
 }
 

@@ -47,13 +47,21 @@ export function TourOverlay() {
   const shown = reached === undefined ? undefined : INTRO_TOUR_ITEMS.filter(({ at }) => at <= reached)
   const names = shown?.map(({ name }) => name).join(' ')
   const isTouch = useMediaQuery(TOUCH_MEDIA_QUERY)
+  const wasPromptClicked = useRef(false)
   useLayoutEffect(() => {
     const { dataset } = document.documentElement
     if (names === undefined) delete dataset.firstMinute
     else dataset.firstMinute = names
+    // The Next button replaces the prompt, so it takes over the focus.
+    if (wasPromptClicked.current) document.querySelector<HTMLElement>('[data-next-step]')?.focus()
+    wasPromptClicked.current = false
   }, [names])
   if (shown === undefined) return null
   const has = (part: string) => shown.some(({ name }) => name === part)
+  const stepFromPrompt = () => {
+    wasPromptClicked.current = true
+    usePlayer.getState().forward()
+  }
   return (
     <div className="first-minute">
       <div role="status">
@@ -62,7 +70,7 @@ export function TourOverlay() {
         ))}
       </div>
       {!has('timeline') && (
-        <Button weight="solid" className="first-step" onClick={() => usePlayer.getState().forward()}>
+        <Button weight="solid" className="first-step" onClick={stepFromPrompt}>
           {isTouch ? 'Tap for the next step' : 'Press → for the next step'}
         </Button>
       )}

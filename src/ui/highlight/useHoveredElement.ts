@@ -22,8 +22,11 @@ export function useHoveredElement(resetKey: unknown) {
       setHovered(undefined)
       setPinned(undefined)
     }
-    const move = (event: PointerEvent) =>
+    const move = (event: PointerEvent) => {
+      // A user with a screen magnifier moves the pointer onto the definition to read it.
+      if (findClosest(event, '[data-explains]')) return
       setHovered(event.buttons === 0 ? findClosest(event, HOVERABLE_SELECTOR) : undefined)
+    }
     const click = (event: MouseEvent) => {
       const clickedText = findClosest(event, PINNABLE_SELECTOR)
       setPinned((old) => (old === clickedText ? undefined : clickedText))

@@ -146,6 +146,9 @@ const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'obj
  */
 const MAX_LINE_LENGTH = 36
 
+/** A longer highlight may wrap, because it might not fit in a window that is 320 px wide. */
+const MAX_UNBROKEN_LENGTH = 28
+
 /**
  * A word such as "(multiprogramming)", "producer-consumer" or "find_successor(112)", with any punctuation around it.
  */
@@ -205,7 +208,7 @@ function Piece({ segment, first, toneOf }: PieceProps) {
       </strong>
     )
   return (
-    <mark {...mention} dir="auto" className={segment.change.length > MAX_LINE_LENGTH ? styles.wraps : undefined}>
+    <mark {...mention} dir="auto" className={segment.change.length > MAX_UNBROKEN_LENGTH ? styles.wraps : undefined}>
       <TextWithFormulas text={segment.change} renderText={(words) => keepValuesWhole(truncateLongWords(words))} />
     </mark>
   )

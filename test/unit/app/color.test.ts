@@ -116,6 +116,10 @@ describe.each([
     expect(contrast(color(text), color(on))).toBeGreaterThanOrEqual(4.5)
   })
 
+  test.each(['paper', 'page'])('the border of a field has enough contrast on --%s', (on) => {
+    expect(contrast(color('field-line'), color(on))).toBeGreaterThanOrEqual(3)
+  })
+
   describe.each(Object.entries(VISION_TYPES))('with %s vision', (_, vision) => {
     test.each(pairs(SEMANTIC_COLORS))('the semantic colors --%s and --%s are distinguishable', (one, other) => {
       expect(distance(color(one), color(other), vision)).toBeGreaterThanOrEqual(10)

@@ -40,6 +40,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         className={`${styles.button} ${styles.next}`}
         aria-label="Next step"
         title="Next step (→)"
+        data-next-step
         disabled={atLastStop}
         onClick={forward}
       >
