@@ -4,6 +4,7 @@ import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { common } from './locators/common.ts'
 import { labPages } from './locators/labPages.ts'
 import { lecture } from './locators/presenting.ts'
+import { task } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, setHash, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { samplesByLab, unlistedPages } from './support/labContents.ts'
@@ -47,6 +48,45 @@ test('the home page has no accessibility violation', async ({ page }) => {
 test('join(50) has no accessibility violation', async ({ page }) => {
   await open(page, `#/chord/${QUICK_ROUTE}`)
   await expectNoViolations(page, QUICK_ROUTE)
+})
+
+test.describe('with settings for low vision', () => {
+  test.use({ fresh: true })
+
+  test('highlights, selections, definitions, sentences and figures stay visible', async ({ page }) => {
+    await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' })
+    await open(page, '#/chord/chord-join-50/11')
+    const narration = page.getByTestId('narration')
+    await expect(narration.locator('mark').first()).toHaveCSS('background-color', 'rgb(255, 255, 0)')
+    await expect(page.locator('[data-views] [aria-pressed="true"]')).toHaveCSS('outline-style', 'solid')
+
+    const definition = page.getByRole('note')
+    await narration.locator('[data-term]').first().hover()
+    const card = await definition.boundingBox()
+    await page.mouse.move(card.x + 20, card.y + 20, { steps: 20 })
+    await expect(definition).toBeVisible()
+    await page.keyboard.press('Escape')
+    await expect(definition).toHaveCount(0)
+
+    const figure = page.locator('[data-stage] [data-figure]')
+    await narration.evaluate(({ style }) => Object.assign(style, { lineHeight: '1.5', letterSpacing: '0.12em' }))
+    const sentence = await narration.boundingBox()
+    expect(sentence.y + sentence.height - (await figure.boundingBox()).y).toBeLessThanOrEqual(12)
+
+    await open(page, '#/chapter-chord/study/repair-the-ring')
+    // These are windows at 200% and 400% zoom.
+    for (const size of [
+      { width: 640, height: 400 },
+      { width: 320, height: 256 },
+    ]) {
+      await page.setViewportSize(size)
+      await expect.poll(async () => (await figure.boundingBox()).width).toBeGreaterThan(280)
+      for (const part of [task.machine(page, '44'), task.hint(page)]) {
+        await part.scrollIntoViewIfNeeded()
+        await expect(part).toBeInViewport({ ratio: 0.9 })
+      }
+    }
+  })
 })
 
 for (const [lab, routes] of runs) {

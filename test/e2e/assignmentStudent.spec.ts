@@ -39,6 +39,7 @@ const items = listAssignmentItems(assignment)
 
 async function startAssignment(page: Page) {
   await openLectureFile(page, copy)
+  await expect(student.overview(page)).toBeFocused()
   await enterStudentId(page, 'Ada 17')
 }
 

@@ -79,6 +79,7 @@ test('on a phone, the tour reveals the toggles one by one, and Skip shows everyt
   await tap.tap()
   await expectStep(page, 1)
   await expect(tap).toHaveCount(0)
+  await expect(common.stepForward(page)).toBeFocused()
   for (let step = 2; step <= 7; step++) await common.stepForward(page).tap()
   await expectStep(page, 7)
   const panes = common.panelToggles(page).getByRole('button')
