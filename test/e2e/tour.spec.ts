@@ -75,6 +75,7 @@ test('on a phone, the tour reveals the toggles one by one, and Skip shows everyt
   const phone = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }
   const { context, page, start } = await openAsNewVisitor(browser, phone)
   await start.tap()
+  await expectStep(page, 0)
   const tap = tour.tapPrompt(page)
   await tap.tap()
   await expectStep(page, 1)
