@@ -93,6 +93,6 @@ export async function buildSingleFile(): Promise<string> {
     app: gzipSync(app.script).toString('base64'),
     manual: gzipSync(JSON.stringify(bundleManual())).toString('base64'),
     loader,
-    licenses: [app.readAsset('licenses.txt'), ...fontLicenses].join('\n').replaceAll('<', '‹'),
+    licenses: [app.readAsset('licenses.txt'), ...fontLicenses].join('\n').replaceAll('\r', '').replaceAll('<', '‹'),
   })
 }

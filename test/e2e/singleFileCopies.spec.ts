@@ -18,7 +18,7 @@ test('from the disk, the single file exports a lecture, opens the speaker view a
 }) => {
   test.slow()
   // A course platform may add such a query. It must not turn on a mode of the app.
-  await page.goto(`${pathToFileURL(resolve('dist/clusterscope.html'))}?embed=1&preview=7`)
+  await page.goto(`${pathToFileURL(resolve('dist/clusterscope.html')).href}?embed=1&preview=7`)
   await waitUntilReady(page)
   await chooseLectureFile(page, SHORT_LECTURE)
   await exporting.openButton(page).click()

@@ -31,7 +31,7 @@ export function QrDialog() {
         </QrCode>
         {/* The first condition keeps the code for this button out of the site's first load. */}
         {import.meta.env.IS_SINGLE_FILE && IS_OPENED_FROM_DISK && link !== undefined ? (
-          <Button onClick={downloadFileOfView}>Download the file</Button>
+          <Button onClick={() => void downloadFileOfView()}>Download the file</Button>
         ) : (
           !hasCode && (
             <>

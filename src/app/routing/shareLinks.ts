@@ -91,8 +91,10 @@ export const copyPageLink = (description: string) =>
 export function prepareFileOfCurrentView(description: string): () => void {
   const title = document.title.replace(/ · Clusterscope$/, '')
   const startPath = new URL(getCurrentLink() ?? location.href).hash.slice(1) || '/'
-  return async () =>
-    (await import('../standalone/downloadSingleFile.ts')).downloadSingleFile({ title, startPath }, description)
+  return () =>
+    void import('../standalone/downloadSingleFile.ts').then(({ downloadSingleFile }) =>
+      downloadSingleFile({ title, startPath }, description),
+    )
 }
 
 /**
