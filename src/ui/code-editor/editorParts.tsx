@@ -1,5 +1,4 @@
 import { type ReactNode, useEffect, useRef } from 'react'
-import { PYTHON_MISSING_MESSAGE } from '../../sandbox/python/pythonLimits.ts'
 import { Button } from '../controls/Button.tsx'
 import { userManualUrl } from '../manualUrl.ts'
 import styles from './EditorDialog.module.css'
@@ -13,10 +12,10 @@ export function UserManualLink({ page, children }: { page: string; children: Rea
   )
 }
 
-export function PythonMissingNotice() {
+export function CannotRunNotice({ reason }: { reason: string }) {
   return (
     <p className={styles.error} role="alert">
-      {PYTHON_MISSING_MESSAGE}
+      {reason}
     </p>
   )
 }

@@ -20,12 +20,12 @@ describe('the theme', () => {
 
   beforeEach(() => {
     systemIsDark = false
-    vi.stubGlobal('matchMedia', () => ({
+    vi.stubGlobal('matchMedia', (query: string) => ({
       get matches() {
-        return systemIsDark
+        return query.includes('dark') && systemIsDark
       },
       addEventListener: (_: string, listener: () => void) => {
-        changed = listener
+        if (query.includes('dark')) changed = listener
       },
       removeEventListener: vi.fn(),
     }))

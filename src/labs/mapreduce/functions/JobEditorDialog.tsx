@@ -4,12 +4,13 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/hadoop-export/bundle.ts'
 import { createPythonJobFiles } from '../../../protocols/mapreduce/hadoop-export/pythonBundle.ts'
+import { PYTHON_MISSING_MESSAGE } from '../../../sandbox/python/pythonLimits.ts'
 import { showRunInDefaultSteppingMode } from '../../../store/player/steppingMode.ts'
 import { useSessionStore } from '../../../store/session/session.ts'
 import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
-import { PythonMissingNotice } from '../../../ui/code-editor/editorParts.tsx'
+import { CannotRunNotice } from '../../../ui/code-editor/editorParts.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import {
   appendFileWithValidHdfsName,
@@ -241,7 +242,7 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
             ))}
           </div>
         )}
-        {isPythonMissing && <PythonMissingNotice />}
+        {isPythonMissing && <CannotRunNotice reason={PYTHON_MISSING_MESSAGE} />}
         <Button weight="solid" disabled={isPythonMissing} onClick={() => (isPython ? runPython() : ifDraftWorks(run))}>
           {isProgram ? 'Run this program' : isPython ? 'Run these scripts' : 'Run these functions'}
         </Button>

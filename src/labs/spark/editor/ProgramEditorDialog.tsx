@@ -7,6 +7,7 @@ import {
   type SparkProgramLanguage,
 } from '../../../protocols/spark/python/programLanguage.ts'
 import { printedOutputOf, recordedRunOf } from '../../../protocols/spark/python/recording.ts'
+import { PYTHON_MISSING_MESSAGE } from '../../../sandbox/python/pythonLimits.ts'
 import { revealPane } from '../../../store/sidebar.ts'
 import { ArchivedDraftDropdownItems } from '../../../ui/code-editor/ArchivedDraftDropdownItems.tsx'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
@@ -14,7 +15,7 @@ import { detectNonJavaScriptLanguage } from '../../../ui/code-editor/detectNonJa
 import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { EditorDialog } from '../../../ui/code-editor/EditorDialog.tsx'
-import { PythonMissingNotice, UserManualLink } from '../../../ui/code-editor/editorParts.tsx'
+import { CannotRunNotice, UserManualLink } from '../../../ui/code-editor/editorParts.tsx'
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -207,7 +208,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
             {results && results.output === '' && !results.writtenFiles && ' To see a result, print it.'}
           </p>
         )}
-        {isPythonMissing && <PythonMissingNotice />}
+        {isPythonMissing && <CannotRunNotice reason={PYTHON_MISSING_MESSAGE} />}
         <Button weight="solid" disabled={isPythonMissing} onClick={run}>
           Run this program
         </Button>
