@@ -149,6 +149,8 @@ test('an assignment goes from a teacher to a student and back with files alone, 
   await context.close()
 
   await page.goto(`${week4}#/grade`)
+  await pickFiles(page, [{ name: 'week-5.html', content }], gradingPage.openAssignmentFile)
+  await expect(gradingPage.studentCopyRefusal(page)).toBeVisible()
   await pickFiles(page, [file])
   await expect(gradingPage.studentRows(page)).toHaveCount(1)
   const points = [...(embedded[0] ?? '').matchAll(/"points":(\d+)/g)].map(([, value]) => Number(value))

@@ -1,5 +1,5 @@
 import { formatStepNumber } from '../../scene/stepNumber.ts'
-import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
@@ -76,16 +76,23 @@ async function copyForCurrentStep(
     ])
     return
   }
+  const { title } = opened.scenario
   await copyToClipboardAndNotify(
     itemName,
     formatText(link, opened),
-    `${opened.scenario.title || 'this scenario'} at step ${formatStepNumber(opened.recording, opened.cursor)}`,
+    `${title ? `“${title}”` : 'this scenario'} at step ${formatStepNumber(opened.recording, opened.cursor)}`,
   )
 }
 
 /** Copies the link to a page that is not a run. The confirmation uses `description` to say what the link opens. */
 export const copyPageLink = (description: string) =>
   copyToClipboardAndNotify('link', getCurrentLink() ?? location.href, description)
+
+/** The options of a notice that offers a file instead of a link. The file belongs to this page, so the offer does too. */
+export const offerDownload = (download: () => void) => ({
+  ...NOTICE_UNTIL_PAGE_CHANGES,
+  action: { label: 'Download the file', run: download },
+})
 
 /** Returns a function that downloads the single file, which opens on the view that is on screen now. */
 export function prepareFileOfCurrentView(description: string): () => void {
@@ -109,8 +116,8 @@ export async function copyToClipboardAndNotify(
 ): Promise<void> {
   if (IS_OPENED_FROM_DISK) {
     const lines = [`Clusterscope runs from a file on your disk. Instead, share a file that opens ${description}.`]
-    const action = { label: 'Download the file', run: downloadInstead ?? prepareFileOfCurrentView(description) }
-    return void showInfoNotice(`The ${itemName} would work only on this computer`, lines, { action })
+    const options = offerDownload(downloadInstead ?? prepareFileOfCurrentView(description))
+    return void showInfoNotice(`The ${itemName} would work only on this computer`, lines, options)
   }
   try {
     await navigator.clipboard.writeText(text)

@@ -7,6 +7,7 @@ export const gradingPage = {
   assignment: byRole('combobox', 'Assignment'),
   openAssignmentFile: button('Open an assignment file…'),
   automaticChoice: (scope: Scope) => scope.getByText(/^This assignment was/),
+  studentCopyRefusal: (scope: Scope) => scope.getByText(/This file is the students’ copy/),
   addFiles: button('Add files'),
   addFolder: button('Add a folder'),
   removeAllFiles: button('Remove all files'),

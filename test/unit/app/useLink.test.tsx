@@ -416,7 +416,7 @@ describe('the link to copy', () => {
     expect(notice()?.lines[0]).toContain(opened().scenario.title)
     expect(notice()?.lines).toMatchInlineSnapshot(`
       [
-        "It opens Node 50 joins the ring at step 8.",
+        "It opens “Node 50 joins the ring” at step 8.",
         "The link works only on this computer.",
       ]
     `)

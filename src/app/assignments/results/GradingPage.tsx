@@ -124,7 +124,8 @@ function GradingProgress() {
   const ungradedCount = controller ? 0 : listUngradedFiles(state).length
   if (!job && ungradedCount === 0) return null
   const ungraded = `${formatCountWithSeparators(ungradedCount, 'file is', 'files are')} not graded yet.`
-  const advice = 'The assignment was not found in this browser. Open your assignment file, or choose it from the list.'
+  const advice =
+    'The assignment was not found in this browser. Open the teacher’s file, or choose the assignment from the list.'
   return (
     <div className={styles.toolbar}>
       <p role="status">{job?.label ?? (state.chosen ? ungraded : `${ungraded} ${advice}`)}</p>

@@ -5,6 +5,7 @@ import { addToCount, findById } from '../../../engine/text/collections.ts'
 import { decodeTextFile } from '../../../engine/text/decode.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { parseLectureFileText } from '../../lecture/loadLecture.ts'
+import { readHtmlFile } from '../../standalone/readHtmlFile.ts'
 import { type ChosenAssignment, setAssignment, useGrading } from './gradingStore.ts'
 import { type KnownAssignment, listKnownAssignments } from './knownAssignments.ts'
 import type { ReceivedFile } from './receivedFiles.ts'
@@ -42,7 +43,9 @@ export async function restoreAssignment(builtInId: string): Promise<void> {
 async function readAssignment(content: Uint8Array | string): Promise<LectureDocument | readonly string[]> {
   const decoded = typeof content === 'string' ? { ok: true as const, text: content } : decodeTextFile(content)
   if (!decoded.ok) return [`The file ${decoded.why}.`]
-  const read = await parseLectureFileText(decoded.text)
+  const html = /^\s*</.test(decoded.text) ? readHtmlFile(decoded.text) : { json: decoded.text }
+  if (html === undefined || !('json' in html)) return ['This web page has no assignment. Use the teacher’s file.']
+  const read = await parseLectureFileText(html.json)
   if (!read.ok) return formatErrorLines(read.errors)
   const refusal = explainWhyLectureCannotGrade(read.lecture)
   return refusal ? [refusal] : read.lecture

@@ -46,7 +46,7 @@ export function HandInDialog({ assignment, studentId, items, onOpen, onClose }: 
     <ModalDialog title="Hand in" onClose={onClose}>
       <div className={styles.form}>
         <p>
-          You hand in as <b>{studentId}</b>.{' '}
+          Your student ID is <b>{studentId}</b>.{' '}
           {unfinished.length === 0
             ? 'You have answered every item.'
             : `You have not finished ${formatCount(unfinished.length, 'item')}:`}

@@ -76,6 +76,7 @@ export function ChooseItemsDialog({ isNew, onChoose, onClose }: Props) {
             onChange={(value) => setHasPersonalNumbers(value === 'personal')}
           />
         </div>
+        <small>These items are public, with their answers. You can add your own in the editor.</small>
         {topics.map((topic) => (
           <fieldset key={topic.id}>
             <legend>Items on {topic.title}</legend>

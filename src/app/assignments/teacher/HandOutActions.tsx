@@ -28,6 +28,10 @@ export function HandOutActions({ assignment, onAction }: { assignment: LectureDo
   }
   return (
     <div className={styles.actions}>
+      <small>
+        The students’ copy leaves out the answers, so also save the teacher’s file. Students can still find the answers
+        to prepared items elsewhere in Clusterscope.
+      </small>
       {prepared?.source !== assignment ? (
         <p role="status">Checking that every item can be graded…</p>
       ) : prepared.refusals.length > 0 ? (
@@ -44,19 +48,19 @@ export function HandOutActions({ assignment, onAction }: { assignment: LectureDo
           <LinkRow
             Icon={Link}
             label="Copy the students’ link"
-            hint="It has no answers. Also save the teacher’s file, below."
+            hint="It opens the students’ copy."
             onClick={act(() => copyStudentLink(assignment, prepared))}
           />
           <LinkRow
             Icon={FileDown}
             label="Download the app with the assignment"
-            hint="One HTML file without answers. It needs no website."
+            hint="One HTML file with the students’ copy. It needs no website."
             onClick={act(() => downloadAssignmentAsHtml(assignment, prepared))}
           />
           <LinkRow
             Icon={Download}
             label="Download the students’ copy"
-            hint="Students open this file in Clusterscope instead of the link."
+            hint="Students open this small file in Clusterscope."
             onClick={act(() => downloadStudentCopy(assignment, prepared.studentCopy))}
           />
         </>

@@ -11,7 +11,7 @@ import { formatTitleOrUntitled } from '../../lecture/editor/draftList.ts'
 import { USER_LECTURE_ID } from '../../lecture/lectureStore.ts'
 import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
-import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
+import { copyToClipboardAndNotify, offerDownload, toAbsoluteLink } from '../../routing/shareLinks.ts'
 import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
 
 /** The students' copy, or else the reasons why the assignment cannot be handed out. */
@@ -51,7 +51,7 @@ function formatStudentPath(studentCopy: unknown): string | undefined {
 }
 
 const describeStudentCopy = (assignment: LectureDocument): string =>
-  `the students’ copy of “${formatTitleOrUntitled(assignment)}”, which has no answers`
+  `the students’ copy of “${formatTitleOrUntitled(assignment)}”`
 
 const showRefusals = (refusals: readonly string[]): void =>
   void showErrorNotice('This assignment cannot be handed out yet', refusals)
@@ -74,8 +74,8 @@ export function copyStudentLink(assignment: LectureDocument, prepared: PreparedH
   const download = () => downloadAssignmentAsHtml(assignment, prepared)
   const path = formatStudentPath(studentCopy)
   if (path === undefined) {
-    const action = { label: 'Download the file', run: download }
-    showErrorNotice('This assignment is too large for a link', ['Give your students the file instead.'], { action })
+    const lines = ['Give your students the file instead.']
+    showErrorNotice('This assignment is too large for a link', lines, offerDownload(download))
     return
   }
   void copyToClipboardAndNotify('link', toAbsoluteLink(path), describeStudentCopy(assignment), download)

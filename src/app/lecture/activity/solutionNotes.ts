@@ -6,7 +6,9 @@ export function listSolutionNotes({ choices = [], task }: Pick<LectureKeyStep, '
   if (task?.success !== undefined) return [`Solution: ${task.success}`]
   return [true, false].flatMap((isCorrect) =>
     choices.flatMap(({ correct = false, explanation }, i) =>
-      correct === isCorrect ? `${formatChoiceLetter(i)} is ${correct ? 'correct' : 'wrong'}: ${explanation}` : [],
+      correct === isCorrect
+        ? `${formatChoiceLetter(i)} is ${correct ? 'correct' : 'wrong'}${explanation ? `: ${explanation}` : '.'}`
+        : [],
     ),
   )
 }
