@@ -120,7 +120,7 @@ function AppShell() {
         <div className={styles.top}>
           <AppHeader lab={isStudying ? undefined : lab} page={page} views={isStudying ? undefined : views} />
           <Suspense>{isChoosingStep && <AddStepToLectureBar />}</Suspense>
-          {SingleFileBars && (
+          {SingleFileBars && !isAppCopyIframe && (
             <Suspense>
               <SingleFileBars />
             </Suspense>

@@ -1,8 +1,11 @@
-const query = new URLSearchParams(globalThis.location?.search)
-// A course platform may add parameters with the same names to the single file's URL, such as `embed=1`.
-if (import.meta.env?.IS_SINGLE_FILE)
-  for (const name of ['embed', 'preview'])
-    if (!/^(?:|light|dark|capture)$/.test(query.get(name) ?? '')) query.delete(name)
+/** A course platform may add parameters with our names to the single file's URL, such as `embed=1`. */
+export const isModeParameter = (nameAndValue: string): boolean =>
+  /^(?:(?:embed|preview)(?:=(?:|light|dark|capture))?|(?:speaker|follow|ahead|steps)(?:=.*)?)$/.test(nameAndValue)
+
+const search = globalThis.location?.search ?? ''
+const query = new URLSearchParams(
+  import.meta.env?.IS_SINGLE_FILE ? search.slice(1).split('&').filter(isModeParameter).join('&') : search,
+)
 const embedOption = query.get('embed') ?? globalThis.document?.documentElement.dataset.embed
 
 /**

@@ -72,7 +72,7 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
   })
   const app: ExportChoice = {
     name: 'The app with this lecture',
-    hint: 'One interactive HTML file that works offline',
+    hint: 'One interactive HTML file that works offline, without Python. Keep a file with notes private.',
     formats: [
       createAppFormat('For students', 'for-students', withoutSpeakerNotes(lecture)),
       createAppFormat('With notes', 'with-notes', lecture),

@@ -4,7 +4,7 @@ import { findLabById } from '../../labs/registry.ts'
 import { CORE_TOPICS, formatTopicPath } from '../../labs/topics.ts'
 import { useIsStudying } from '../../store/presentedStop.ts'
 import { mainView, type PageRoute, useView } from '../../store/view.ts'
-import { userManualUrl } from '../../ui/manualUrl.ts'
+import { openUserManual } from '../../ui/manualUrl.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { createDialogOpener, type DialogName } from '../dialogs/dialogStore.ts'
@@ -46,7 +46,7 @@ const HELP_ITEMS: readonly MenuItem[] = [
   dialogItem('Search (/)', 'palette'),
   dialogItem('Shortcuts and legend (?)', 'help'),
   dialogItem('Glossary', 'glossary'),
-  { label: 'Manual', run: () => window.open(userManualUrl()) },
+  { label: 'Manual', run: () => openUserManual() },
 ]
 
 const APP_ITEMS: readonly MenuItem[] = [

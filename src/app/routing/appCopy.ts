@@ -1,5 +1,4 @@
-/** The query parameters that give a copy of the app its mode. src/store/embedded.ts reads them. */
-const MODE_PARAMETERS = ['speaker', 'preview', 'follow', 'ahead', 'embed', 'steps']
+import { isModeParameter } from '../../store/embedded.ts'
 
 /**
  * Returns the URL of this app in another mode, such as `preview=capture`, or in the normal mode. The single file keeps
@@ -11,7 +10,7 @@ export function formatAppUrl(mode = '', hash = ''): string {
   const kept = url.search
     .slice(1)
     .split('&')
-    .filter((part) => !MODE_PARAMETERS.includes(part.replace(/=.*/, '')))
+    .filter((part) => !isModeParameter(part))
   return Object.assign(url, { search: [...kept, mode].filter(Boolean).join('&'), hash }).href
 }
 

@@ -29,7 +29,10 @@ async function start(): Promise<void> {
     return showFailure('An exported run does not include the manual.')
   if (isManual) return showManual(JSON.parse(await unpack('manual')))
   // The page's Content Security Policy allows the unpacked app by its hash.
-  document.body.append(Object.assign(document.createElement('script'), { textContent: await unpack('app') }))
+  const script = Object.assign(document.createElement('script'), { textContent: await unpack('app') })
+  document.body.append(script)
+  // Otherwise, a copy from the browser's “Save page” would start the app twice.
+  script.remove()
 }
 
 addEventListener('popstate', reloadBetweenAppAndManual)

@@ -4,6 +4,7 @@ import '../styles/tokens.css'
 import '../styles/base.css'
 import './startup.css'
 import './bundledWorker.ts'
+import { openManualLinksInNewTabs } from './openManualLinksInNewTabs.ts'
 import { adaptToRestrictedFrame } from './restrictedFrame.ts'
 import { serveBundledFiles } from './serveBundledFiles.ts'
 import { readContent, readStartPath } from './singleFileHtml.ts'
@@ -11,6 +12,7 @@ import { readContent, readStartPath } from './singleFileHtml.ts'
 function start(): Promise<unknown> | undefined {
   if (typeof document === 'undefined') return workers[self.name]?.()
   adaptToRestrictedFrame()
+  openManualLinksInNewTabs()
   document.documentElement.dataset.startPath = readStartPath() ?? ''
   return readContent('run') === undefined ? import('../main.tsx') : import('./showExportedRun.tsx')
 }

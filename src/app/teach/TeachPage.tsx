@@ -9,7 +9,7 @@ import { APP_VERSION } from '../../engine/version.ts'
 import { CORE_TOPICS } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { userManualUrl } from '../../ui/manualUrl.ts'
+import { openUserManual, userManualUrl } from '../../ui/manualUrl.ts'
 import { openGrading } from '../assignments/results/openGrading.ts'
 import { HandOutDialog } from '../assignments/teacher/HandOutActions.tsx'
 import { CreateAndGradeRows, PreparedAssignments } from '../assignments/teacher/TeachPageAssignments.tsx'
@@ -60,7 +60,7 @@ export function TeachPage() {
         </div>
         <aside className={`${guide.panel} ${styles.aside}`}>
           <h2>Assignments</h2>
-          <p>Students open a link and hand in a file.</p>
+          <p>Students open a link or a file, and hand in their answers.</p>
           <CreateAndGradeRows />
           <LinkRow
             Icon={Printer}
@@ -76,7 +76,7 @@ export function TeachPage() {
             Icon={BookOpen}
             label="Guide for instructors"
             hint="Presenting, class votes and hosting"
-            onClick={() => window.open(userManualUrl('teaching'))}
+            onClick={() => openUserManual(userManualUrl('teaching'))}
           />
           <OfflineStatus />
         </aside>

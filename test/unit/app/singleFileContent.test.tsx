@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
-import { render } from '@testing-library/react'
-import { afterEach, expect, test, vi } from 'vitest'
+import { fireEvent, render } from '@testing-library/react'
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { readHtmlFile } from '../../../src/app/standalone/readHtmlFile.ts'
 import { formatSingleFileHtml, withContent } from '../../../src/app/standalone/singleFileHtml.ts'
 import { parseHandIn } from '../../../src/assignments/parseHandIn.ts'
@@ -14,13 +14,13 @@ vi.mock('../../../src/ui/dom/download.ts', () => ({
 const APP = formatSingleFileHtml({ policy: '', icon: '', style: '', app: '', loader: '', licenses: '' })
 const ON_DISK = 'file:///home/ada/course.html'
 
-const createLecture = (title: string) => ({
+const createLecture = (title: string, notes: object = { notes: 'Secret' }) => ({
   schema: 'clusterscope-lecture/1',
   title,
   sections: [
     {
       title: 'Basics',
-      stops: ['Start', 'End'].map((stop) => ({ title: stop, text: true, beats: [{ claim: stop, notes: 'Secret' }] })),
+      stops: ['Start', 'End'].map((stop) => ({ title: stop, text: true, beats: [{ claim: stop, ...notes }] })),
     },
   ],
 })
@@ -70,20 +70,43 @@ test('from the disk, the link to a page is replaced by a file without the old le
   expect(copy).not.toHaveBeenCalled()
 })
 
-test('from the disk, the link to a lecture is replaced by a file without speaker notes', async () => {
-  const { loaded, acceptOfferedFile } = await openSingleFile(ON_DISK, createLecture('Clocks </script>'))
-  ;(await import('../../../src/app/lecture/routing/lectureLink.ts')).copyLectureLink(loaded, '/study/end')
-  const html = await acceptOfferedFile()
-  expect(JSON.parse((readHtmlFile(html) as { json: string }).json)).toMatchObject({ title: 'Clocks </script>' })
-  expect(html).toContain('"/lecture/~file/study/end"')
-  expect(html).not.toContain('Secret')
-})
+test.each([ON_DISK, 'https://example.org/week.html'])(
+  'at %s, the link to a lecture with speaker notes is replaced by a file without them',
+  async (url) => {
+    const { loaded, acceptOfferedFile } = await openSingleFile(url, createLecture('Clocks </script>'))
+    ;(await import('../../../src/app/lecture/routing/lectureLink.ts')).copyLectureLink(loaded, '/study/end')
+    const html = await acceptOfferedFile()
+    expect(JSON.parse((readHtmlFile(html) as { json: string }).json)).toMatchObject({ title: 'Clocks </script>' })
+    expect(html).toContain('"/lecture/~file/study/end"')
+    expect(html).not.toContain('Secret')
+  },
+)
 
 test('on a server, the link to the lecture of a file is short and keeps the query', async () => {
   const url = 'https://example.org/files/week.html?id=7'
-  const { loaded, copy } = await openSingleFile(url, createLecture('Clocks'))
+  const { loaded, copy } = await openSingleFile(url, createLecture('Clocks', {}))
   ;(await import('../../../src/app/lecture/routing/lectureLink.ts')).copyLectureLink(loaded)
   expect(copy).toHaveBeenCalledWith(`${url}#/lecture/~file`)
+})
+
+test('a copy of the app keeps the parameters of a course platform, even if they have our names', async () => {
+  await openSingleFile('https://example.org/week.html?id=7&embed=1&preview=capture&follow=a')
+  const { formatAppUrl } = await import('../../../src/app/routing/appCopy.ts')
+  expect(formatAppUrl('speaker=b')).toBe('https://example.org/week.html?id=7&embed=1&speaker=b')
+})
+
+test('a link to the manual does not replace the app, and a blocked tab is reported', async () => {
+  await openSingleFile(ON_DISK)
+  const open = vi.spyOn(window, 'open').mockReturnValue(null)
+  const listen = vi.spyOn(globalThis, 'addEventListener')
+  ;(await import('../../../src/app/standalone/openManualLinksInNewTabs.ts')).openManualLinksInNewTabs()
+  const [type, listener] = listen.mock.lastCall
+  onTestFinished(() => removeEventListener(type, listener))
+  const isFollowed = fireEvent.click(render(<a href="#manual/tutorial">Tutorial</a>).getByRole('link'))
+  expect(isFollowed).toBe(false)
+  expect(open).toHaveBeenCalledWith('#manual/tutorial')
+  const { useNotices } = await import('../../../src/store/notices.ts')
+  expect(useNotices.getState().notices).toMatchObject([{ kind: 'error' }])
 })
 
 test('the error page does not show the local path', async () => {

@@ -3,13 +3,19 @@ import {
   type LectureDocument,
   type LectureStop,
   lectureToJsonValue,
+  serializeLecture,
 } from '../../../engine/lecture/lecture.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { compressForUrl } from '../../../store/url/urlCompression.ts'
 import { copyStudentLink, downloadAssignmentAsHtml, prepareHandOut } from '../../assignments/teacher/handOut.ts'
 import { isOwnAssignment } from '../../assignments/teacher/isOwnAssignment.ts'
-import { copyToClipboardAndNotify, toAbsoluteLink } from '../../routing/shareLinks.ts'
+import {
+  copyToClipboardAndNotify,
+  IS_OPENED_FROM_DISK,
+  offerDownload,
+  toAbsoluteLink,
+} from '../../routing/shareLinks.ts'
 import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
 import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
 import { formatTitleOrUntitled } from '../editor/draftList.ts'
@@ -45,7 +51,12 @@ export function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
 const describeCopyWithoutNotes = (lecture: LectureDocument): string =>
   `a copy of “${formatTitleOrUntitled(lecture)}” without the speaker notes`
 
-/** Copies the students' link to a lecture, unless the link is so long that the app would refuse to open it. */
+/** Every link to the single file gives access to all that the file contains. */
+const hasNotesInsideFile = (lecture: LectureDocument): boolean =>
+  findIncludedLectureName(lecture) === FILE_LECTURE_NAME &&
+  serializeLecture(lecture) !== serializeLecture(withoutSpeakerNotes(lecture))
+
+/** Copies the students' link to a lecture. If no link is suitable, offers a file instead. */
 export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
   if (isOwnAssignment(lecture)) {
     void prepareHandOut(lecture).then((prepared) => copyStudentLink(lecture, prepared))
@@ -55,11 +66,10 @@ export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
   const isIncluded = findIncludedLectureName(lecture) !== undefined
   const path = formatLecturePath(isIncluded ? lecture : withoutSpeakerNotes(lecture)) + suffix
   const download = () => void downloadLectureAsHtml(lecture, suffix)
-  if (path.length > MAX_LINK_LENGTH) {
-    const action = { label: 'Download the file', run: download }
-    showErrorNotice('This lecture is too large for a link', ['Give your students a file instead.'], { action })
-    return
-  }
+  const offerFile = (reason: string) =>
+    void showErrorNotice(reason, ['Give your students a file instead.'], offerDownload(download))
+  if (path.length > MAX_LINK_LENGTH) return offerFile('This lecture is too large for a link')
+  if (!IS_OPENED_FROM_DISK && hasNotesInsideFile(lecture)) return offerFile('A link would show your speaker notes')
   const description = isIncluded ? `“${formatTitleOrUntitled(lecture)}”` : describeCopyWithoutNotes(lecture)
   void copyToClipboardAndNotify('link', toAbsoluteLink(path), description, download)
 }
