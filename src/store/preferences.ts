@@ -14,6 +14,8 @@ interface Preferences {
   readonly letterKeys: boolean
   /** Whether the period blanks the screen in presenter mode. Otherwise it steps forward. */
   readonly periodBlanksScreen: boolean
+  /** Whether notices have no time limit (WCAG 2.2.1 requires a way to turn it off). */
+  readonly keepsNotices?: boolean
   /** Whether the introduction for first-time visitors still has to be shown. */
   readonly isNewcomer: boolean
   /** The toggle of the side panel that the user left open. It is untrusted, because it comes from storage. */

@@ -17,7 +17,7 @@ const GROUP_TITLES: Partial<Record<CommandGroup, string>> = { steps: 'Stepping t
 
 /** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
 export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
-  const { letterKeys, setLetterKeys, periodBlanksScreen } = usePreferences()
+  const { letterKeys, setLetterKeys, periodBlanksScreen, keepsNotices = false } = usePreferences()
   return (
     <Dialog title="Shortcuts and legend" className={styles.dialog}>
       <ManualLinks />
@@ -47,17 +47,24 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
               )}
             </section>
           ))}
-          <ShortcutSetting label="Enable single-key shortcuts" isOn={letterKeys} onChange={setLetterKeys}>
+          <CheckboxSetting label="Enable single-key shortcuts" isOn={letterKeys} onChange={setLetterKeys}>
             Turn this off if you use voice control and it triggers shortcuts by mistake. The arrow keys, Space and Esc
             always work.
-          </ShortcutSetting>
-          <ShortcutSetting
+          </CheckboxSetting>
+          <CheckboxSetting
             label="Blank the screen with the period key (.)"
             isOn={periodBlanksScreen}
             onChange={(isOn) => usePreferences.setState({ periodBlanksScreen: isOn })}
           >
             Turn this on if the blank-screen button of your presentation remote steps forward.
-          </ShortcutSetting>
+          </CheckboxSetting>
+          <CheckboxSetting
+            label="Keep notices open"
+            isOn={keepsNotices}
+            onChange={(isOn) => usePreferences.setState({ keepsNotices: isOn })}
+          >
+            Turn this on if notices disappear before you have read them.
+          </CheckboxSetting>
         </div>
         <div>
           <section className={styles.part}>
@@ -96,7 +103,7 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
   )
 }
 
-function ShortcutSetting(props: { label: string; isOn: boolean; onChange(isOn: boolean): void; children: string }) {
+function CheckboxSetting(props: { label: string; isOn: boolean; onChange(isOn: boolean): void; children: string }) {
   return (
     <label className={styles.switch}>
       <input type="checkbox" checked={props.isOn} onChange={({ target }) => props.onChange(target.checked)} />

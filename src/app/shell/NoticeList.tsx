@@ -1,7 +1,8 @@
 import { CircleX, Info, X } from 'lucide-react'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef } from 'react'
 import { filterByKind } from '../../engine/text/collections.ts'
 import { type Notice, useNotices } from '../../store/notices.ts'
+import { usePreferences } from '../../store/preferences.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import styles from './NoticeList.module.css'
 
@@ -43,7 +44,8 @@ export function NoticeList({ onlyErrors = false }: { onlyErrors?: boolean }) {
 function NoticeCard({ notice }: { notice: Notice }) {
   const dismiss = useNotices((state) => state.dismiss)
   const { id, kind, title, lines, action, isPersistent } = notice
-  const card = useAutoDismiss(kind === 'info' && action === undefined && !isPersistent, () => dismiss(id))
+  const keepsNotices = usePreferences((preferences) => preferences.keepsNotices)
+  const card = useAutoDismiss(kind === 'info' && action === undefined && !isPersistent && !keepsNotices, id)
   const more = lines.length - MAX_LINES
   const isList = lines.length > 3
   const Icon = kind === 'error' ? CircleX : Info
@@ -83,24 +85,18 @@ function NoticeCard({ notice }: { notice: Notice }) {
   )
 }
 
-/** Calls `onDismiss` after a delay, as soon as the element is neither hovered nor focused. */
-function useAutoDismiss(isEnabled: boolean, onDismiss: () => void) {
+/** Dismisses a notice after a delay, as soon as its element is neither hovered nor focused. */
+function useAutoDismiss(isEnabled: boolean, id: number) {
   const element = useRef<HTMLElement>(null)
-  const [isExpired, setExpired] = useState(false)
   useEffect(() => {
     if (!isEnabled) return
-    const timer = setTimeout(() => setExpired(true), AUTO_DISMISS_ms)
-    return () => clearTimeout(timer)
-  }, [isEnabled])
-  useEffect(() => {
-    if (!isExpired) return
     const dismissIfIdle = () => {
       const card = element.current
-      if (card?.matches(':hover') !== true && card?.contains(document.activeElement) !== true) onDismiss()
+      if (card?.matches(':hover') || card?.contains(document.activeElement)) timer = setTimeout(dismissIfIdle, 1000)
+      else useNotices.getState().dismiss(id)
     }
-    dismissIfIdle()
-    const timer = setInterval(dismissIfIdle, 1000)
-    return () => clearInterval(timer)
-  }, [isExpired, onDismiss])
+    let timer = setTimeout(dismissIfIdle, AUTO_DISMISS_ms)
+    return () => clearTimeout(timer)
+  }, [isEnabled, id])
   return element
 }

@@ -4,12 +4,14 @@ import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { NoticeList } from '../../../src/app/shell/NoticeList.tsx'
 import { useNotices } from '../../../src/store/notices.ts'
+import { usePreferences } from '../../../src/store/preferences.ts'
 import { shell } from '../locators/shell.ts'
 import { dismissAllNotices, noticeTitles } from './testLab.ts'
 
 beforeEach(() => {
   vi.useRealTimers()
   dismissAllNotices()
+  usePreferences.setState({ keepsNotices: false })
 })
 
 const show: ReturnType<typeof useNotices.getState>['show'] = (notice) => act(() => useNotices.getState().show(notice))
@@ -49,7 +51,7 @@ test('a long notice shows twelve lines, counts the rest, and can be focused', ()
   expect(screen.getByRole('group', { name: 'x.json cannot be opened' })).toHaveAttribute('tabindex', '0')
 })
 
-test('an info notice disappears after a while, but errors and notices with an action stay', () => {
+test('an info notice disappears after a while unless the user keeps notices, but errors and notices with an action stay', () => {
   vi.useFakeTimers()
   render(<NoticeList />)
   show({ kind: 'info', title: 'The link is copied', lines: [] })
@@ -62,6 +64,11 @@ test('an info notice disappears after a while, but errors and notices with an ac
   show({ kind: 'error', title: 'It is wrong', lines: [] })
   act(() => void vi.advanceTimersByTime(60_000))
   expect(noticeTitles()).toEqual(['A new version is ready', 'It is wrong'])
+
+  usePreferences.setState({ keepsNotices: true })
+  show({ kind: 'info', title: 'The link is copied', lines: [] })
+  act(() => void vi.advanceTimersByTime(60_000))
+  expect(noticeTitles()).toContain('The link is copied')
 })
 
 test('an info notice stays while it has the focus', () => {

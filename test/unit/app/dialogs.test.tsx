@@ -157,7 +157,7 @@ describe('the command palette', () => {
 })
 
 describe('the help dialog', () => {
-  test('lists the shortcuts, and toggles single-key shortcuts', async () => {
+  test('lists the shortcuts, and toggles single-key shortcuts and the time limit of notices', async () => {
     usePreferences.setState({ letterKeys: true })
     render(<CommonDialogs legend={[{ drawing: null, name: 'Ticket', meaning: 'an offer' }]} />)
     expect(screen.queryByRole('dialog')).toBeNull()
@@ -168,5 +168,7 @@ describe('the help dialog', () => {
     expect(screen.getAllByRole('listitem').at(-1)).toHaveTextContent('Ticket: an offer')
     await userEvent.click(shell.letterKeys())
     expect(usePreferences.getState().letterKeys).toBe(false)
+    await userEvent.click(shell.keepNotices())
+    expect(usePreferences.getState().keepsNotices).toBe(true)
   })
 })

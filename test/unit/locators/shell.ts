@@ -14,6 +14,7 @@ const button = (name: string | RegExp) => byRole('button', name)
 export const shell = {
   closeDialog: button('Close'),
   dismissNotice: (title: string) => button(`Dismiss: ${title}`)(),
+  keepNotices: byRole('checkbox', /Keep notices open/),
   letterKeys: byRole('checkbox', /Enable single-key shortcuts/),
   reload: button('Reload'),
   copyDetails: button('Copy details'),
