@@ -25,6 +25,8 @@ interface PresentedStop {
   readonly hasActivity: boolean
   /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
   readonly isStudying: boolean
+  /** Whether the run or page has not yet reached the screen's step or settings. */
+  readonly isLoading?: boolean
   /** Whether the screen belongs to the students' copy of an assignment. */
   readonly isAssignment?: boolean
   /** The task that the user has opened from the lecture editor, in order to record its sample solution. */

@@ -43,6 +43,16 @@ async function expectAboveFooter(page: Page, controls: Locator) {
   }).toPass({ timeout: 5000 })
 }
 
+/** Collects each text of the narration's live region, which a screen reader would speak. */
+const recordSpokenSentences = (page: Page) =>
+  page.evaluateHandle(() => {
+    const read = () => document.querySelector('main [data-testid="narration"] + p')?.textContent
+    const seen = [read()]
+    const observer = new MutationObserver(() => read() === seen.at(-1) || seen.push(read()))
+    observer.observe(document.body, { subtree: true, childList: true, characterData: true })
+    return seen
+  })
+
 async function showSolution(page: Page) {
   const panel = task.panel(page)
   await expect(task.tryAgain(panel)).toBeVisible()
@@ -147,6 +157,8 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
       const collisions: string[] = []
       const stops = await stopsOf(id)
       await open(page, `#/${id}/study`)
+      const spoken = await recordSpokenSentences(page)
+      let spokenCount = 1
       await withoutPainting(page, async () => {
         for (const [i, stop] of stops.entries()) {
           for (const [j, keyStep] of stop.beats.entries()) {
@@ -154,6 +166,8 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
             await expect(page).toHaveURL(new RegExp(`#/${id}/study/${stop.id}${j ? `/${j + 1}` : ''}$`))
             if (stop.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"]`)).toBeVisible()
             else await expectHeadline(page, keyStep.claim)
+            for (const sentence of (await spoken.jsonValue()).slice(spokenCount).filter(Boolean))
+              expect(sentence, 'a screen reader speaks only the headline').toBe(stripHeadlineMarkup(keyStep.claim))
             for (const item of keyStep.body?.list ?? [])
               await expect(page.getByText(item.replaceAll('*', ''))).toBeVisible()
             // A live system and a random problem look different in each run.
@@ -167,6 +181,7 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
             }
             if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))
             if (keyStep.task) await showSolution(page)
+            spokenCount = (await spoken.jsonValue()).length
             if (keyStep.choices) await question.choices(page).getByRole('button').first().press('Enter')
             else await study.next(study.footer(page)).press('Enter')
           }
@@ -349,13 +364,7 @@ test('the headline never returns to an earlier screen during an animation or a r
   const [asked, answer] = (await stopsOf('chapter-chord'))[5].beats.slice(3)
   await open(page, '#/chapter-chord/study/shortcuts/4')
   await expectHeadline(page, asked.claim)
-  const headlines = await page.evaluateHandle(() => {
-    const read = () => document.querySelector('main [data-testid="narration"] + p').textContent
-    const seen = [read()]
-    const observer = new MutationObserver(() => read() === seen.at(-1) || seen.push(read()))
-    observer.observe(document.body, { subtree: true, childList: true, characterData: true })
-    return seen
-  })
+  const headlines = await recordSpokenSentences(page)
   await question.choices(page).first().click()
   await expectHeadline(page, answer.claim)
   const step = await page.locator('main').getAttribute('data-step')

@@ -87,6 +87,7 @@ function publishScreen(): void {
     task: current?.task && (!isLoading || current === useCurrentLectureStopStore.getState().task) ? current : undefined,
     fixedToggles: isStudying || current?.task ? current?.show : undefined,
     hasActivity: !stop?.text && Boolean(question ?? current?.task ?? current?.body),
+    isLoading,
     isAssignment: isShown && isStudentCopy(lecture),
     hasFormulas: isShown && lecture.formulas,
     isStudying: isShown && isStudying && !mainView.getState().presenting,

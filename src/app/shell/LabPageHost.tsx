@@ -91,7 +91,9 @@ const invitesChanges = (keyStep: LectureKeyStep | undefined) =>
  */
 function useKeyStepHeadline({ lab, id, rest }: LabPageRoute, isPermanent: boolean): Sentence | undefined {
   const current = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex])
-  const keyStep = current?.at === rest || invitesChanges(current) ? current : undefined
+  // While a screen loads, the page still has the previous settings. Its own sentence would be spoken in between.
+  const isLoading = useCurrentLectureStopStore((stop) => stop.isLoading)
+  const keyStep = isLoading || current?.at === rest || invitesChanges(current) ? current : undefined
   const [refuted, setRefuted] = useState<ScenarioKeyStep>()
   useEffect(() => {
     if (keyStep === undefined || keyStep.check.length === 0) return
