@@ -5,6 +5,8 @@
  */
 export const BREAKPOINTS = {
   phone: '(max-width: 599px)',
+  /** The smallest phones, or a laptop at 400% zoom. */
+  'small-phone': '(max-width: 359px)',
   'not-phone': '(min-width: 600px)',
   /** A phone or an upright tablet, where a page has one column. */
   narrow: '(max-width: 899px)',
