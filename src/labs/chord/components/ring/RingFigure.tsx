@@ -73,7 +73,7 @@ export const RingFigure = memo(function RingFigure({
   return (
     <g className={styles.ring}>
       <Dial viewport={viewport} />
-      <g transform={`translate(${layout.centre.x} ${layout.centre.y})`} strokeOpacity={0.55}>
+      <g className={styles.arcs} transform={`translate(${layout.centre.x} ${layout.centre.y})`} strokeOpacity={0.55}>
         {marks.arcs.map(({ owner, tone, path }) => (
           <path key={`${owner} ${tone === 'moving'}`} {...ARC_PAINTS[tone]} d={path} />
         ))}
