@@ -5,7 +5,7 @@ import { common } from './locators/common.ts'
 import { labPages } from './locators/labPages.ts'
 import { lecture } from './locators/presenting.ts'
 import { task } from './locators/study.ts'
-import { expectNoViolations } from './support/accessibility.ts'
+import { expectLabelsInNames, expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, setHash, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { samplesByLab, unlistedPages } from './support/labContents.ts'
 import { firstStopOnPage } from './support/lectures.ts'
@@ -59,6 +59,12 @@ test.describe('with settings for low vision', () => {
     const narration = page.getByTestId('narration')
     await expect(narration.locator('mark').first()).toHaveCSS('background-color', 'rgb(255, 255, 0)')
     await expect(page.locator('[data-views] [aria-pressed="true"]')).toHaveCSS('outline-style', 'solid')
+    await expect(page.locator('[data-card="58"]')).toHaveAccessibleName(
+      /^Node 58 .*Predecessor 44 changes to 50 Keys removed 46, ?removed 48, ?53, 55$/,
+    )
+    // Pale lines and keys take the colors of a field's border and of a key. color.test.ts checks that border's contrast.
+    await expect(page.locator('html')).toHaveCSS('--line-2', '#66768e')
+    await expect(page.locator('[data-key][data-emphasis="faint"]').first()).toHaveCSS('fill', 'rgb(185, 111, 192)')
 
     const definition = page.getByRole('note')
     await narration.locator('[data-term]').first().hover()
@@ -87,6 +93,28 @@ test.describe('with settings for low vision', () => {
       }
     }
   })
+
+  test('lessons, titles and buttons fit a width of 320 px, also with wider text spacing', async ({ page }) => {
+    await page.setViewportSize({ width: 320, height: 640 })
+    for (const route of [
+      '#/topics/chord',
+      '#/teach',
+      '#/chapter-chord',
+      '#/chapter-chord/study/adding-a-node-to-the-ring',
+      '#/quorum/quorum-put-k14/6',
+    ]) {
+      await open(page, route)
+      const overflowing = await page.evaluate(() => {
+        const parts = [...document.querySelectorAll<HTMLElement>('main, main ul, [data-topic-line], header span')]
+        for (const { style } of document.querySelectorAll<HTMLElement>('body *'))
+          Object.assign(style, { letterSpacing: '0.12em', wordSpacing: '0.16em' })
+        return parts
+          .filter(({ clientWidth, scrollWidth }) => clientWidth > 1 && scrollWidth > clientWidth)
+          .map(({ textContent }) => textContent.slice(0, 40))
+      })
+      expect(overflowing, route).toEqual([])
+    }
+  })
 })
 
 for (const [lab, routes] of runs) {
@@ -96,6 +124,7 @@ for (const [lab, routes] of runs) {
       await open(page, `#/${lab}/${route}`)
       await expect(page.locator('main')).toHaveAttribute('data-step', route.split('/')[1])
       if (route !== QUICK_ROUTE) await expectNoViolations(page, route)
+      await expectLabelsInNames(page, route)
       await enterPresenterMode(page)
       await expectNoViolations(page, `${route}, presented`)
       await page.keyboard.press('Escape')
@@ -166,6 +195,8 @@ test('lab pages other than runs have no accessibility violation', async ({ page 
       (typeof done === 'string' ? page.locator(done) : done(page)).filter({ visible: true }).first(),
     ).toBeVisible()
     await expectNoViolations(page, route)
+    // The rule also reports a value beside a label, such as a count or the changing value of a live node.
+    if (!/^(result|leaders)$|live$/.test(id)) await expectLabelsInNames(page, route)
   }
 })
 

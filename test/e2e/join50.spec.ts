@@ -166,4 +166,5 @@ test('a card marks a pointer to a crashed node', async ({ page }) => {
   await open(page, '#/chord/chord-broken-no-ring')
   await page.keyboard.press('End')
   await expect(page.locator('[data-card="12"] [data-crashed]')).toHaveText('10')
+  await expect(page.locator('[data-card="12"]')).toHaveAccessibleName(/10 \(crashed\)/)
 })

@@ -12,7 +12,7 @@ export const challenge = {
   solvedInOneMove: byText('Solved in one move, the minimum.'),
   shownSolution: (scope: Scope, moves: number) => scope.getByText(`This sample solution takes ${moves} moves.`),
   message: (scope: Scope, label: string) => scope.locator('[data-flying]').filter({ hasText: label }),
-  messageBetween: (scope: Scope, from: string, to: string) => button(new RegExp(`from ${from} to ${to}`))(scope),
+  messageBetween: (scope: Scope, from: string, to: string) => button(new RegExp(`to ${to} from ${from}`))(scope),
   /** An attempt that dropped a message. `met` is 1 if it met the goal's only condition, otherwise 0. */
   attempt: (scope: Scope, number: number, dropped: string, met: number) =>
     scope.getByRole('button', { name: `${number} drop ${dropped}` }).filter({ hasText: `${met} of 1` }),

@@ -17,6 +17,10 @@ export async function expectNoViolations(page: Page, where: string) {
   await expectNone(page, `${where}, dark`, 'dark', { type: 'rule', values: COLOR_RULES })
 }
 
+/** Expects the name of each control to contain its visible label. The tags above leave out this experimental rule. */
+export const expectLabelsInNames = (page: Page, where: string) =>
+  expectNone(page, where, 'light', { type: 'rule', values: ['label-content-name-mismatch'] })
+
 async function expectNone(page: Page, where: string, colorScheme: 'light' | 'dark', runOnly: axe.RunOnly) {
   // With reduced motion, colors are not measured during a fade.
   await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })

@@ -2,7 +2,6 @@ import type { ReactNode } from 'react'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { emptyChordState } from '../../../protocols/chord/state.ts'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { findNodeThatRuns } from '../../../scene/frameFocus.ts'
 import { useChosenNode, useView } from '../../../store/view.ts'
@@ -38,8 +37,6 @@ export function ChordNodeCards({ slots, frame, focus, bits, aside }: ChordNodeCa
   const select = useView((view) => view.select)
   const selected = useChosenNode()
   const isLong = String(2 ** bits - 1).length > MAX_DIGITS[size]
-  const describePointer = (id: DhtId | null) =>
-    `${formatNodeIdOrNil(id)}${id !== null && isNodeCrashed(frame, id) ? ' (crashed)' : ''}`
   return (
     <div className={`${styles.cards} ${styles[size]} ${isLong ? styles.long : ''}`}>
       {slots.map((id, slot) => {
@@ -57,7 +54,6 @@ export function ChordNodeCards({ slots, frame, focus, bits, aside }: ChordNodeCa
             className={`${styles.card} ${styles[status] ?? ''} ${isRunning || id === selected ? styles.strong : ''}`}
             disabled={!exists}
             aria-pressed={id === selected}
-            aria-label={`Node ${id}: successor ${describePointer(state.successor)}, predecessor ${describePointer(state.predecessor)}`}
             onClick={() => select(id)}
             data-card={id}
           >

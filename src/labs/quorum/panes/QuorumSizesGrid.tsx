@@ -85,7 +85,7 @@ export function QuorumSizesGrid(props: QuorumSizesGridProps) {
                   key={column}
                   id={`${id}-${row}-${column}`}
                   aria-selected={row === w && column === r}
-                  aria-label={`W = ${row}, R = ${column}: ${label}${i < bracketedRows ? `. ${bracket?.text}` : ''}`}
+                  aria-label={`W = ${row}, R = ${column}: ${label.includes(text) ? label : `${text} (${label})`}${i < bracketedRows ? `. ${bracket?.text}` : ''}`}
                   className={risk > 0 ? styles.risky : undefined}
                   style={{ '--risk': risk } as CSSProperties}
                   data-sizes={`${row} ${column}`}

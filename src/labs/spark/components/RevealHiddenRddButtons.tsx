@@ -26,7 +26,7 @@ export function RevealHiddenRddButtons({ layout: { slots, focusRdd }, onFocus }:
     if (!isFold || nearest === undefined) return null
     const count = columns.flatMap(({ chain }) => chain).length
     const Icon = isEarlier ? ChevronsLeft : ChevronsRight
-    const label = `Show ${formatCount(count, isEarlier ? 'earlier RDD' : 'later RDD')}`
+    const label = `Show the ${isEarlier ? 'previous' : 'next'} ${formatCount(count, 'RDD')}`
     return (
       // The first and the last button keep their React keys when other columns come into view, so they keep the
       // keyboard focus.

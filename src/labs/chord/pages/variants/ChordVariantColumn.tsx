@@ -109,7 +109,7 @@ export function ChordVariantColumn({ comparison, index, position, source, chosen
             <a
               className={styles.open}
               href={`#${link}`}
-              aria-label={`Open the ${variant} version in the lab`}
+              aria-label={`Open in the lab: the ${variant} version`}
               data-aside
             >
               Open in the lab

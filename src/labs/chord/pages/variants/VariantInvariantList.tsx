@@ -34,7 +34,7 @@ export function VariantInvariantList({ statuses, places, onStep }: VariantInvari
               className={styles.since}
               data-aside
               onClick={() => onStep(since)}
-              aria-label={`Go to step ${formatStepNumber(places, since)}, where the invariant was violated`}
+              title={`Go to step ${formatStepNumber(places, since)}, where the invariant was violated`}
             >
               <span className={styles.word}>step</span>
               <span className={styles.shortWord}>at</span> {formatStepNumber(places, since)}

@@ -71,7 +71,7 @@ export function WordOccurrencesBySplitChart({ selection, reducer, text: { splits
                 type="button"
                 className={styles.map}
                 aria-pressed={i === split}
-                aria-label={`Split ${i}: ${has === undefined ? 'not counted yet' : formatCount(has.count, 'occurrence')}`}
+                aria-label={`Split ${i}, m${i}: ${has === undefined ? 'not counted yet' : formatCount(has.count, 'occurrence')}`}
                 data-empty={has?.count === 0 || undefined}
                 onClick={() => select(i, 0)}
               >

@@ -18,10 +18,10 @@ interface LookupMethodStep extends Omit<LookupMethodSectionState, 'power'> {
 export const LOOKUP_METHOD_TOUR_STEPS: readonly LookupMethodStep[] = [
   { design: 'directory', trouble: 'none', text: 'Directory', description: 'A central directory' },
   { design: 'successors', trouble: 'none', text: 'Successors', description: 'A ring with successors only' },
-  { design: 'fingers', trouble: 'none', text: 'Fingers', description: 'A ring with finger tables' },
+  { design: 'fingers', trouble: 'none', text: 'Fingers', description: 'A ring with fingers' },
   { design: 'directory', trouble: 'crashed', text: '✕ Directory', description: 'The directory crashes' },
   { design: 'fingers', trouble: 'crashed', text: '✕ Node', description: 'A node crashes' },
-  { design: 'fingers', trouble: 'wrecked', text: 'Wrong fingers', description: 'All fingers are wrong' },
+  { design: 'fingers', trouble: 'wrecked', text: 'Wrong fingers', description: 'A ring with only wrong fingers' },
 ]
 
 /**
