@@ -3,10 +3,10 @@ import { toModulePath } from './modulePath.ts'
 
 /** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
 const SHARED_SOURCE =
-  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|diagram\/(?:TimeChart|timeChartSpacing|timeAxis)|exercise|page\/(?:use(?:Url|Page)State|useOmittedDetail|PageTimeline)|code-editor|formula\/formulaRuns)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|assignments|cli|app\/(?!run-page\/LabRunPage))/
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|diagram\/(?:TimeChart|timeChartSpacing|timeAxis)|exercise|page\/(?:use(?:Url|Page)State|useOmittedDetail|PageTimeline|CalculatorPage)|code-editor|formula\/formulaRuns)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|assignments|cli|app\/(?!run-page\/LabRunPage))/
 /** Several pages share the readers of lectures and of pasted input, and the results of whole runs, but a lesson needs none of them. */
 const READERS =
-  /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/run\/(?:traceHash|simulation|result)\.)/
+  /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/linearizability\/readHistory|engine\/run\/(?:traceHash|simulation|result)\.)/
 /** The search for states. Of all lessons, only those about threads run it without being asked. */
 const CHECKER =
   /src\/engine\/checker\/(?:storage\/(?!plainData)|state(?:Space|Vector)|interleavings|successor|symmetry|actionExecutor|node(?:Transitions|Inputs)|operationHistories|trackedWorld|earlyTimeouts|memoryBudget)/
@@ -29,7 +29,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   // The home page shares these modules with the run page. This group keeps them out of the large `page`.
   {
     name: 'common',
-    test: /\/(?:SharedSvgDefs|useTimelineKeyboardShortcuts|readTextFile|studyProgress|manualUrl|fnv1aHash|download)\.|lucide-react/,
+    test: /\/(?:SharedSvgDefs|useTimelineKeyboardShortcuts|readTextFile|studyProgress|manualUrl|shareLinks|fnv1aHash|download)\.|lucide-react/,
     minShareCount: 2,
     priority: 3,
   },
@@ -62,8 +62,8 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
     priority: 2,
   },
   { name: 'checker', test: CHECKER, priority: 2 },
-  // Few lessons show a chart, and none has the timeline of a lab page.
-  { name: 'charts', test: /src\/ui\/(?:chart\/|page\/PageTimeline)/, priority: 2 },
+  // Few lessons show a chart, and none has the timeline or the calculator of a lab page.
+  { name: 'charts', test: /src\/ui\/(?:chart\/|page\/(?:PageTimeline|CalculatorPage))/, priority: 2 },
   // The first load lists the name of every chunk, so these tiny shared modules do not get one each.
   {
     name: 'lectureHelpers',

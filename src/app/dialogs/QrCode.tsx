@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react'
-import { IS_OPENED_FROM_DISK, isLocalOnlyLink } from '../routing/shareLinks.ts'
+import { IS_OPENED_FROM_DISK } from '../routing/currentLink.ts'
+import { isLocalOnlyLink } from '../routing/shareLinks.ts'
 import styles from './QrCode.module.css'
 
 /** With a longer link, the squares of the QR code are too small to scan from the back of a lecture hall. */

@@ -1,37 +1,8 @@
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
-import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
-import { formatLink } from '../../store/url/link.ts'
-import { mainView } from '../../store/view.ts'
-import { formatPagePath } from './pagePath.ts'
-
-/** Whether the single file was opened without a server. A link to it is useless to others, and shows a private path. */
-export const IS_OPENED_FROM_DISK = import.meta.env.IS_SINGLE_FILE && !location.protocol.startsWith('http')
-
-/**
- * Returns the absolute URL of the current view, or undefined if nothing is open or the scenario is too large for a
- * link.
- */
-export function getCurrentLink(): string | undefined {
-  const { page, lens, logicalTime } = mainView.getState()
-  const opened = getRunOfMainSession()
-  const path =
-    page === undefined
-      ? opened && formatLink(opened, lens?.id, steppingModeToWriteInLink(opened), logicalTime)
-      : formatPagePath(page)
-  return path === undefined ? undefined : toAbsoluteLink(path)
-}
-
-/** Returns the absolute URL for a path. The URL always opens the full app, never the embedded player. */
-export function toAbsoluteLink(path: string): string {
-  const page = new URL(location.href)
-  page.hash = ''
-  page.searchParams.delete('embed')
-  page.searchParams.delete('steps')
-  return `${page.href}#${path}`
-}
+import { getCurrentLink, IS_OPENED_FROM_DISK } from './currentLink.ts'
 
 /** Returns whether the link works only on this computer. */
 export function isLocalOnlyLink(link: string): boolean {

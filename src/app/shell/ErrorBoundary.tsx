@@ -2,7 +2,7 @@ import { Component, type ReactNode } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { formatAppUrl } from '../routing/appCopy.ts'
-import { getCurrentLink, IS_OPENED_FROM_DISK } from '../routing/shareLinks.ts'
+import { getCurrentLink, IS_OPENED_FROM_DISK } from '../routing/currentLink.ts'
 import styles from './ErrorBoundary.module.css'
 
 interface State {

@@ -10,8 +10,9 @@ import { downloadFile } from '../../../ui/dom/download.ts'
 import { formatTitleOrUntitled } from '../../lecture/editor/draftList.ts'
 import { USER_LECTURE_ID } from '../../lecture/lectureStore.ts'
 import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
+import { toAbsoluteLink } from '../../routing/currentLink.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
-import { copyToClipboardAndNotify, offerDownload, toAbsoluteLink } from '../../routing/shareLinks.ts'
+import { copyToClipboardAndNotify, offerDownload } from '../../routing/shareLinks.ts'
 import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
 
 /** The students' copy, or else the reasons why the assignment cannot be handed out. */

@@ -10,12 +10,8 @@ import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { compressForUrl } from '../../../store/url/urlCompression.ts'
 import { copyStudentLink, downloadAssignmentAsHtml, prepareHandOut } from '../../assignments/teacher/handOut.ts'
 import { isOwnAssignment } from '../../assignments/teacher/isOwnAssignment.ts'
-import {
-  copyToClipboardAndNotify,
-  IS_OPENED_FROM_DISK,
-  offerDownload,
-  toAbsoluteLink,
-} from '../../routing/shareLinks.ts'
+import { IS_OPENED_FROM_DISK, toAbsoluteLink } from '../../routing/currentLink.ts'
+import { copyToClipboardAndNotify, offerDownload } from '../../routing/shareLinks.ts'
 import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
 import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
 import { formatTitleOrUntitled } from '../editor/draftList.ts'

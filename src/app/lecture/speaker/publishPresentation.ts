@@ -20,7 +20,7 @@ import { commandsWithShortcuts } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
 import { presentWithoutFullScreen, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
-import { getCurrentLink, toAbsoluteLink } from '../../routing/shareLinks.ts'
+import { getCurrentLink, toAbsoluteLink } from '../../routing/currentLink.ts'
 import { goToPollPhase } from '../activity/goToPollPhase.ts'
 import { findQuestionOfScreen, recordVoteCount, useQuestionStates } from '../activity/questionState.ts'
 import {
