@@ -3,7 +3,7 @@ import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { addToCount, findById } from '../../../engine/text/collections.ts'
 import { decodeTextFile } from '../../../engine/text/decode.ts'
-import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../../store/notices.ts'
 import { parseLectureFileText } from '../../lecture/loadLecture.ts'
 import { readHtmlFile } from '../../standalone/readHtmlFile.ts'
 import { type ChosenAssignment, setAssignment, useGrading } from './gradingStore.ts'
@@ -52,6 +52,8 @@ async function readAssignment(content: Uint8Array | string): Promise<LectureDocu
 }
 
 export async function chooseAssignmentFile(file: File): Promise<void> {
+  // Dismiss the errors about the previous file.
+  useNotices.getState().clearPageNotices()
   const read = await readAssignment(new Uint8Array(await file.arrayBuffer()))
   if ('id' in read) choose({ lecture: read })
   else showErrorNotice(`Could not open ${file.name}`, read, NOTICE_UNTIL_PAGE_CHANGES)

@@ -54,8 +54,9 @@ const formatWorkId = (assignmentId: string, studentId: string) => `${assignmentI
 export const readWork = (assignmentId: string, studentId: string): StudentWork =>
   works.read(formatWorkId(assignmentId, studentId)) ?? { answers: {}, meetsGoals: {} }
 
+/** Before the first answer, a refused student ID shows that the browser stores nothing. */
 export const isWorkUnsaved = (assignmentId: string, studentId: string): boolean =>
-  works.isUnsaved(formatWorkId(assignmentId, studentId))
+  lastStudents.isUnsaved(assignmentId) || works.isUnsaved(formatWorkId(assignmentId, studentId))
 
 function updateWork(assignmentId: string, studentId: string, change: (old: StudentWork) => Partial<StudentWork>): void {
   const old = readWork(assignmentId, studentId)
