@@ -1,6 +1,7 @@
 import type { Locator, Page } from '@playwright/test'
 import { stripHeadlineMarkup } from '../../src/narration/story/keyStepClaims.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
+import { chord } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { labPages } from './locators/labPages.ts'
 import { lecture } from './locators/presenting.ts'
@@ -59,9 +60,7 @@ test.describe('with settings for low vision', () => {
     const narration = page.getByTestId('narration')
     await expect(narration.locator('mark').first()).toHaveCSS('background-color', 'rgb(255, 255, 0)')
     await expect(page.locator('[data-views] [aria-pressed="true"]')).toHaveCSS('outline-style', 'solid')
-    await expect(page.locator('[data-card="58"]')).toHaveAccessibleName(
-      /^Node 58 .*Predecessor 44 changes to 50 Keys removed 46, ?removed 48, ?53, 55$/,
-    )
+    await expect(page.locator('[data-card="58"]')).toHaveAccessibleName(chord.nameOfCard58AfterNotify)
     // Pale lines and keys take the colors of a field's border and of a key. color.test.ts checks that border's contrast.
     await expect(page.locator('html')).toHaveCSS('--line-2', '#66768e')
     await expect(page.locator('[data-key][data-emphasis="faint"]').first()).toHaveCSS('fill', 'rgb(185, 111, 192)')

@@ -27,6 +27,7 @@ export const dht = {
 export const chord = {
   /** The accessible name of the figure gives the number of nodes, followed by the node that is about to join. */
   ring: byRole('group', /^Ring of/),
+  nameOfCard58AfterNotify: /^Node 58 .*Predecessor 44 changes to 50 Keys removed 46, ?removed 48, ?53, 55$/,
   falseCondition: (line: Scope, condition: string) => line.getByText(`${condition}? no`),
   variantField: field('Protocol'),
   routingField: field('Routing'),
