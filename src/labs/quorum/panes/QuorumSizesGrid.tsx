@@ -85,7 +85,7 @@ export function QuorumSizesGrid(props: QuorumSizesGridProps) {
                   key={column}
                   id={`${id}-${row}-${column}`}
                   aria-selected={row === w && column === r}
-                  aria-label={`W = ${row}, R = ${column}: ${label.includes(text) ? label : `${text} (${label})`}${i < bracketedRows ? `. ${bracket?.text}` : ''}`}
+                  aria-label={`W = ${row}, R = ${column}: ${formatSpokenValue(text, label)}${i < bracketedRows ? `. ${bracket?.text}` : ''}`}
                   className={risk > 0 ? styles.risky : undefined}
                   style={{ '--risk': risk } as CSSProperties}
                   data-sizes={`${row} ${column}`}
@@ -106,3 +106,7 @@ export function QuorumSizesGrid(props: QuorumSizesGridProps) {
     </table>
   )
 }
+
+/** Speech input needs a cell's visible text in its name. A symbol such as ✓ is not text that a user would say. */
+const formatSpokenValue = (text: string, label: string): string =>
+  /\w/.test(text) && !label.includes(text) ? `${text}, ${label}` : label
