@@ -68,7 +68,7 @@ test('change highlighting, the run hash, a lookup with successors, and the keys 
     await showPanel(page, 'State')
     for (const [i, receiver] of [8, 15, 20, 32, 35, 44].entries()) {
       await pressTo(page, 'ArrowRight', i + 1)
-      await expect(page.locator('[data-flying]')).toHaveAccessibleName(new RegExp(`\\b${receiver}\\b\\D*$`))
+      await expect(page.locator('[data-flying]')).toHaveAccessibleName(new RegExp(`\\)\\D+${receiver}\\b`))
     }
     await page.keyboard.press('End')
     await expectNarration(page, model, model.lastStep)

@@ -86,10 +86,10 @@ test('an invalid number is marked and prevents the export', async ({ page }) => 
   ] as const) {
     await field(page).fill(text)
     await expect(field(page)).toHaveAttribute('aria-invalid', 'true')
-    await expect(problemExport.download(page)).toBeDisabled()
+    await expect(problemExport.download(page.getByRole('dialog'))).toBeDisabled()
     await expectNoViolations(page, 'problem export')
     await field(page).fill('5')
-    await expect(problemExport.download(page)).toBeEnabled()
+    await expect(problemExport.download(page.getByRole('dialog'))).toBeEnabled()
   }
 })
 
@@ -98,10 +98,10 @@ test('a long export can be canceled', async ({ page }) => {
   page.on('download', (download) => downloads.push(download))
   await openDialog(page, 'qti')
   await problemExport.count(page).fill(String(maxVariantsPerProblemType(1)))
-  await problemExport.download(page).click()
+  await problemExport.download(page.getByRole('dialog')).click()
   await expect(page.getByRole('progressbar')).not.toHaveAttribute('value', '0')
   await exporting.cancel(page).click()
-  await expect(problemExport.download(page)).toBeFocused()
+  await expect(problemExport.download(page.getByRole('dialog'))).toBeFocused()
   expect(downloads).toEqual([])
 })
 

@@ -33,8 +33,8 @@ export const problemExport = {
   type: byRole('combobox', 'Problem type'),
   count: byLabel('Number of variants'),
   firstSeed: byLabel('First seed'),
-  download: (scope: Scope) => button(/^Download/)(scope.getByRole('dialog')).first(),
-  downloadKey: (scope: Scope) => button(/^Download/)(scope.getByRole('dialog')).last(),
+  download: (scope: Scope) => button(/^Download/)(scope).first(),
+  downloadKey: (scope: Scope) => button(/^Download/)(scope).last(),
   print: (scope: Scope) => button('Print or save as PDF')(scope).first(),
 }
 
