@@ -86,10 +86,12 @@ test.describe('with settings for low vision', () => {
     ]) {
       await page.setViewportSize(size)
       await expect.poll(async () => (await figure.boundingBox()).width).toBeGreaterThan(280)
-      for (const part of [task.machine(page, '44'), task.hint(page)]) {
-        await part.scrollIntoViewIfNeeded()
-        await expect(part).toBeInViewport({ ratio: 0.9 })
-      }
+      // The figure adapts to the new size a few frames later, which can move a part out of view again.
+      for (const part of [task.machine(page, '44'), task.hint(page)])
+        await expect(async () => {
+          await part.scrollIntoViewIfNeeded()
+          await expect(part).toBeInViewport({ ratio: 0.9, timeout: 1000 })
+        }).toPass()
     }
   })
 
