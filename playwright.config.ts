@@ -18,10 +18,10 @@ export default defineConfig({
   // Four workers suit a two-core machine, because tests spend part of their time waiting for frames and timers.
   workers: 4,
   retries: 0,
-  // The timeouts are generous, so a slow machine passes. They only stop tests that hang or wait for a condition
-  // forever.
-  timeout: 180_000,
-  expect: { timeout: 30_000 },
+  // The timeouts only stop tests that hang or wait for a condition forever. On a busy machine, caching or zipping the
+  // whole site takes minutes.
+  timeout: 600_000,
+  expect: { timeout: 120_000, toPass: { timeout: 120_000 } },
   use: {
     baseURL: origin + path,
     browserName: 'chromium',

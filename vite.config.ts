@@ -14,7 +14,6 @@ import { sourcePlugins } from './scripts/sourcePlugins.ts'
 import { STILL_PICTURES_FOLDER } from './src/app/first-load/routeFiles.ts'
 
 const LICENSES_FILE = 'licenses.txt'
-const FIRST_LOAD_CHUNK = /^assets\/(?:react|rolldown-runtime)-/
 
 const contentSecurityPolicy = [
   "default-src 'none'",
@@ -129,12 +128,7 @@ export default defineConfig({
   build: {
     // Do not inline fonts and images. Data URLs would violate the content security policy or be cached twice.
     assetsInlineLimit: 0,
-    modulePreload: {
-      polyfill: false,
-      // The first load lists what each dynamic import needs. Its own chunks are always there, so the lists omit them.
-      resolveDependencies: (_, files, { hostType }) =>
-        hostType === 'js' ? files.filter((file) => !FIRST_LOAD_CHUNK.test(file)) : files,
-    },
+    modulePreload: { polyfill: false },
     license: { fileName: LICENSES_FILE },
     rolldownOptions: {
       // Without this option, the build compiles every icon of lucide-react, although the app uses only a few.

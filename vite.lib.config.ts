@@ -71,10 +71,11 @@ export default defineConfig({
     copyPython('mrjob-python', 'src/protocols/mapreduce/mrjob/runtime'),
   ],
   ssr: { noExternal: true },
-  // The interpreter's loader for Node.js imports modules that a browser lacks. Its loader for browsers runs in both.
+  // The Node.js builds of these packages import modules that a browser lacks. Their builds for browsers run in both.
   resolve: {
     alias: {
       [`${INTERPRETER}/emscripten-module`]: resolve(`node_modules/${INTERPRETER}/dist/emscripten-module.browser.mjs`),
+      '@exodus/bytes/encoding-browser.js': resolve('node_modules/@exodus/bytes/encoding-browser.browser.js'),
     },
   },
   build: {

@@ -6,13 +6,13 @@ const SHARED_SOURCE =
   /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|diagram\/(?:TimeChart|timeChartSpacing|timeAxis)|exercise|page\/(?:use(?:Url|Page)State|useOmittedDetail|PageTimeline|CalculatorPage)|code-editor|formula\/formulaRuns)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|assignments|cli|app\/(?!run-page\/LabRunPage))/
 /** Several pages share the readers of lectures and of pasted input, and the results of whole runs, but a lesson needs none of them. */
 const READERS =
-  /src\/(?:upgrade\/releasedLecture|engine\/lecture\/|loading\/(?:readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/linearizability\/readHistory|engine\/run\/(?:traceHash|simulation|result)\.)/
+  /src\/(?:upgrade\/(?:releasedLecture|releasedExample|upgradeScreenSuffix)|engine\/lecture\/|loading\/stored\/|loading\/(?:protocolCode|readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/linearizability\/readHistory|engine\/run\/(?:traceHash|simulation|result)\.)/
 /** The search for states. Of all lessons, only those about threads run it without being asked. */
 const CHECKER =
   /src\/engine\/checker\/(?:storage\/(?!plainData)|state(?:Space|Vector)|interleavings|successor|symmetry|actionExecutor|node(?:Transitions|Inputs)|operationHistories|trackedWorld|earlyTimeouts|memoryBudget)/
 /** Only exports, formulas and the user's own code need these packages, so a lesson must not load them. */
 const LARGE_PACKAGES =
-  /hashes\/(?:sha2|_u64)|katex|pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
+  /hashes\/(?:sha2|_u64)|katex|papaparse|pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 
 /** A group whose `name` and `test` receive the result of `toModulePath` instead of the module id. */
 interface ChunkGroup extends Omit<Rolldown.CodeSplittingGroup, 'name' | 'test'> {
@@ -36,7 +36,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   // The home page reads progress files with this code, and must not load `page` for it.
   {
     name: 'json',
-    test: /\/(?:jsonDocument|jsonSyntaxError|jsonErrorCause)\.ts$/,
+    test: /\/(?:jsonDocument|jsonSyntaxError|jsonErrorCause|nestingDepth)\.ts$|jsonc-parser/,
     includeDependenciesRecursively: false,
     priority: 3,
   },
@@ -64,13 +64,6 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   { name: 'checker', test: CHECKER, priority: 2 },
   // Few lessons show a chart, and none has the timeline or the calculator of a lab page.
   { name: 'charts', test: /src\/ui\/(?:chart\/|page\/(?:PageTimeline|CalculatorPage))/, priority: 2 },
-  // The first load lists the name of every chunk, so these tiny shared modules do not get one each.
-  {
-    name: 'lectureHelpers',
-    test: /src\/(?:app\/lecture\/(?:typedScreenNumber|activity\/solutionNotes|speaker\/schedule)|engine\/lecture\/task|problems\/hints)\.ts$/,
-    includeDependenciesRecursively: false,
-    priority: 2,
-  },
   // One chunk for each lab and its protocol, because they are always used together.
   { name: (path) => path.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
 ]

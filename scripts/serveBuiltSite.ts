@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { builtWebAppFolder } from '../src/cli/installation.ts'
 import { FIRST_PAGE, formatServerMessage, openInBrowser, serveUntilInterrupted } from '../src/cli/server/localServer.ts'
 import { createStaticFileHandler, type RequestHandler } from '../src/cli/server/staticFiles.ts'
@@ -8,11 +8,9 @@ const ADDRESS = { host: 'localhost', port: 5173, page: FIRST_PAGE }
 
 /** Serves a built site with a service worker that caches nothing, so that the browser always shows the latest build. */
 export function createUncachedSiteHandler(folder: string): RequestHandler {
-  let handleFileRequest = createStaticFileHandler(folder)
+  const handleFileRequest = createStaticFileHandler(folder)
   const worker = readFileSync(new URL('uncached-service-worker.js', import.meta.url))
-  return async (request, response) => {
-    // Another command may have rebuilt the site, which changes the names of its files.
-    if (/^\/(\?|$)/.test(request.url ?? '') && existsSync(folder)) handleFileRequest = createStaticFileHandler(folder)
+  return (request, response) => {
     if (request.url !== '/sw.js') return handleFileRequest(request, response)
     response.writeHead(200, { 'Content-Type': 'text/javascript', 'Cache-Control': 'no-cache' }).end(worker)
   }

@@ -7,6 +7,7 @@ import { root } from './install.mjs'
 
 /** The files and folders that the build of the site reads. */
 const SITE_SOURCES = [
+  'CHANGELOG.md',
   'CONTRIBUTING.md',
   'docs',
   'index.html',

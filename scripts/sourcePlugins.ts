@@ -2,7 +2,6 @@ import type { Plugin } from 'vite'
 import { breakpointsPlugin } from './breakpointsPlugin.ts'
 import { katexFontsPlugin } from './katexFontsPlugin.ts'
 import { lectureOutlinesPlugin } from './lectureOutlinesPlugin.ts'
-import { omitModalMenusPlugin } from './omitModalMenusPlugin.ts'
 import { packageVersionPlugin } from './packageVersionPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 import { thumbnailsPlugin } from './thumbnailsPlugin.ts'
@@ -14,6 +13,5 @@ export const sourcePlugins = (): Plugin[] => [
   scenarioTextsPlugin(),
   thumbnailsPlugin(),
   lectureOutlinesPlugin(),
-  omitModalMenusPlugin(),
   packageVersionPlugin(),
 ]

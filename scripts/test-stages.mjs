@@ -8,7 +8,7 @@ import { measureInitialLoad } from './initial-load.mjs'
 import { root } from './install.mjs'
 import { isSiteUpToDate } from './site-sources.mjs'
 
-const MAX_INITIAL_LOAD_KB = 160
+const MAX_INITIAL_LOAD_KB = 200
 // Stops a stage that hangs. A busy machine may take several times as long as an idle one.
 const STAGE_TIMEOUT_MS = 60 * 60 * 1000
 

@@ -1,16 +1,15 @@
-import { parseHistoryAndCheckLinearizability } from './cli/portable/checkHistoryText.ts'
-import { explainScenario } from './cli/portable/explainScenario.ts'
-import { InputError } from './cli/portable/inputError.ts'
-import { convertToScenarioJsonThenCall } from './cli/portable/libraryInput.ts'
-import { loadScenarioFromText } from './cli/portable/loadScenario.ts'
-import { modelCheckScenario } from './cli/portable/modelCheckScenario.ts'
-import { warnOfSkippedActions } from './cli/skippedActionWarnings.ts'
-import { createTraceStepFormatter } from './cli/traceStep.ts'
 import { messagesSentBy } from './engine/logical-time/eventHistory.ts'
 import { resultOfRecorder } from './engine/record/recordedResult.ts'
 import { Recorder } from './engine/record/recorder.ts'
 import { simulate } from './engine/run/simulation.ts'
 import type { Scenario } from './engine/scenario/scenario.ts'
+import { parseHistoryAndCheckLinearizability } from './library/checkHistoryText.ts'
+import { explainScenario } from './library/explainScenario.ts'
+import { InputError } from './library/inputError.ts'
+import { convertToScenarioJsonThenCall } from './library/libraryInput.ts'
+import { loadScenarioFromText } from './library/loadScenario.ts'
+import { modelCheckScenario } from './library/modelCheckScenario.ts'
+import { warnOfSkippedActions } from './library/skippedActionWarnings.ts'
 import type { DefaultMessage, ProtocolDefinition } from './libraryProtocolTypes.ts'
 import type {
   CheckOptions,
@@ -32,6 +31,7 @@ import type {
 import { readScenario } from './loading/readScenario.ts'
 import { findScenarioWarnings } from './loading/scenarioWarnings.ts'
 import { getLoadedProtocol } from './narration/registry.ts'
+import { createTraceStepFormatter } from './narration/traceStep.ts'
 import { withoutUndefinedFields } from './protocols/collections.ts'
 
 // The public API of the `clusterscope` package. See docs/library.md.
@@ -59,9 +59,11 @@ export type {
   RecordedNode,
   RecordedRun,
   RejectedFile,
+  ReplacedFile,
   RunExplanation,
   RunOptions,
   RunResult,
+  RunWarning,
   Scalar,
   ScenarioWarning,
   StudentGrade,
@@ -178,7 +180,7 @@ export function linearizability(
  * Grades hand-ins by replaying their answers. A file that cannot be graded is listed in `rejected`.
  *
  * @param assignment the teacher's assignment, as the text of its file or as an object.
- * @param files hand-ins, or zip files of hand-ins.
+ * @param files hand-ins, or zip files of hand-ins. A later download from Moodle or Canvas comes after an earlier one.
  * @returns the object that `grade FILE HAND-INS…` prints.
  */
 export async function grade(
@@ -186,7 +188,7 @@ export async function grade(
   files: readonly HandInFile[],
   options: GradeOptions = {},
 ): Promise<ClassGrades> {
-  const { gradeClass, loadAssignmentFromText } = await import('./cli/portable/gradeClass.ts')
+  const { gradeClass, loadAssignmentFromText } = await import('./library/gradeClass.ts')
   const text = typeof assignment === 'string' ? assignment : JSON.stringify(assignment)
   return gradeClass(await loadAssignmentFromText(text), files, options)
 }

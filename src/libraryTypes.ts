@@ -46,8 +46,19 @@ export interface RunResult {
     readonly actual: string
     readonly met: boolean
   }[]
+  /** The probable mistakes in the functions of a MapReduce job or in a Spark program. Other labs have no such field. */
+  readonly warnings?: readonly RunWarning[]
   /** Lab-specific fields, such as Chord's `nodes` and `operations` or MapReduce's `output`. */
   readonly [field: string]: unknown
+}
+
+/** A probable mistake in the user's code that shows only when the code runs. */
+export interface RunWarning {
+  /** The kind of mistake, such as `numericText`. */
+  readonly code: string
+  /** The line of a Spark program. */
+  readonly line?: number
+  readonly text: string
 }
 
 /** The limits of a search. `check --help` lists the defaults. */
@@ -259,6 +270,8 @@ export interface HandInFile {
   /** The name, or the path within a folder. */
   readonly name: string
   readonly content: Uint8Array | string
+  /** The start of `name`, if the file is part of a whole folder. Like a zip file, such a folder can be a download. */
+  readonly folder?: string
 }
 
 export interface ItemGrade {
@@ -273,6 +286,8 @@ export interface ItemGrade {
   readonly correct?: boolean
   /** For a wrong answer, the known mistake. Students who made the same mistake have the same text, whatever their numbers. */
   readonly mistake?: string
+  /** The grader could not interpret the answer, or a part of it. `score` counts only what the grader could interpret. */
+  readonly undecided?: true
 }
 
 export interface StudentGrade {
@@ -281,6 +296,8 @@ export interface StudentGrade {
   readonly max: number
   readonly items: readonly ItemGrade[]
   readonly file: string
+  /** The other files that hold the same hand-in. */
+  readonly copies?: readonly string[]
   /** Remarks on the file: parts that did not count, such as a `score` field, or that another version wrote it. */
   readonly notes?: readonly string[]
 }
@@ -290,9 +307,22 @@ export interface RejectedFile {
   readonly reason: string
 }
 
+/** A file that does not count, because a later download from Moodle or Canvas has other files of its submitter. */
+export interface ReplacedFile {
+  readonly file: string
+  /** The name and number in the file's path, such as "Ada Lee (Moodle 5101)". */
+  readonly submitter: string
+  /** The submitter's files in the later download. */
+  readonly replacedBy: readonly string[]
+}
+
 export interface ClassGrades {
   readonly students: readonly StudentGrade[]
   readonly rejected: readonly RejectedFile[]
+  /** Absent if no file was replaced. */
+  readonly replaced?: readonly ReplacedFile[]
+  /** For the teacher only: the code tasks whose hidden input is missing or public. Absent if there are none. */
+  readonly warnings?: readonly string[]
 }
 
 export interface GradeOptions {

@@ -20,7 +20,7 @@ export function buildManual(root: string): Map<string, string | Uint8Array> {
   const docs = readdirSync(join(root, 'docs'), { recursive: true, encoding: 'utf8' })
     .map((path) => posix.join('docs', ...path.split(sep)))
     .filter((path) => /\.(md|webp|png|svg)$/.test(path))
-  const published = new Set([...docs, 'CONTRIBUTING.md'])
+  const published = new Set([...docs, 'CHANGELOG.md', 'CONTRIBUTING.md'])
   const navigation = parseNavigation(readText(INDEX_SOURCE), published)
 
   const files = new Map<string, string | Uint8Array>()

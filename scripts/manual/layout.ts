@@ -1,4 +1,4 @@
-import { escapeHtml } from './html.ts'
+import { escapeHtml } from '../../src/engine/text/escapeHtml.ts'
 import type { Article, Heading } from './markdown.ts'
 import type { NavigationGroup } from './navigation.ts'
 

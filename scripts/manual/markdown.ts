@@ -1,5 +1,6 @@
 import { Marked, Renderer } from 'marked'
-import { escapeHtml, plainTextOf } from './html.ts'
+import { escapeHtml } from '../../src/engine/text/escapeHtml.ts'
+import { plainTextOf } from './html.ts'
 import { resolveLink, targetOf } from './links.ts'
 
 export interface Heading {

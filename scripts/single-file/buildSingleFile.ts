@@ -2,9 +2,10 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { gzipSync } from 'node:zlib'
 import { build, type Plugin, type Rolldown } from 'vite'
+import { toScriptSafeJson } from '../../src/app/standalone/scriptSafeJson.ts'
 import { formatSingleFileHtml } from '../../src/app/standalone/singleFileHtml.ts'
 import { sourcePlugins } from '../sourcePlugins.ts'
-import { bundledFilesPlugin } from './bundledFilesPlugin.ts'
+import { bundleAssignments, bundledFilesPlugin } from './bundledFilesPlugin.ts'
 import { bundledWorkersPlugin } from './bundledWorkersPlugin.ts'
 import { bundleManual } from './bundleManual.ts'
 
@@ -92,6 +93,7 @@ export async function buildSingleFile(): Promise<string> {
     style,
     app: gzipSync(app.script).toString('base64'),
     manual: gzipSync(JSON.stringify(bundleManual())).toString('base64'),
+    assignments: toScriptSafeJson(bundleAssignments()),
     loader,
     licenses: [app.readAsset('licenses.txt'), ...fontLicenses].join('\n').replaceAll('\r', '').replaceAll('<', '‹'),
   })

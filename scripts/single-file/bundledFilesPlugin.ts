@@ -11,6 +11,20 @@ function readFile(path: string): string {
   return path.endsWith('.json') ? JSON.stringify(JSON.parse(text)) : text
 }
 
+const listPaths = (): string[] =>
+  FOLDERS.flatMap((folder) => readdirSync(`public/${folder}`).map((name) => `${folder}/${name}`)).sort()
+
+const isAssignment = (path: string): boolean =>
+  path.startsWith('lectures/') && JSON.parse(readFile(path)).assignment !== undefined
+
+/** The teacher's files stay outside the app's script, so that a students' file can leave them out. */
+export const bundleAssignments = (): Record<string, string> =>
+  Object.fromEntries(
+    listPaths()
+      .filter(isAssignment)
+      .map((path) => [path, readFile(path)]),
+  )
+
 /** A Vite plugin that provides the site's data files as a module, because a page from the disk cannot fetch files. */
 export function bundledFilesPlugin(): Plugin {
   return {
@@ -18,8 +32,8 @@ export function bundledFilesPlugin(): Plugin {
     resolveId: (id) => (id === MODULE_ID ? `\0${id}` : undefined),
     load(id) {
       if (id !== `\0${MODULE_ID}`) return undefined
-      const paths = FOLDERS.flatMap((folder) => readdirSync(`public/${folder}`).map((name) => `${folder}/${name}`))
-      return `export default new Map(${JSON.stringify(paths.sort().map((path) => [path, readFile(path)]))})`
+      const paths = listPaths().filter((path) => !isAssignment(path))
+      return `export default new Map(${JSON.stringify(paths.map((path) => [path, readFile(path)]))})`
     },
   }
 }

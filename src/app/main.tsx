@@ -1,6 +1,7 @@
 import { StrictMode } from 'react'
 import { createRoot } from 'react-dom/client'
 import { connectStores } from '../store/connectStores.ts'
+import { guardAgainstDoubleClicks } from '../ui/controls/doubleClickGuard.ts'
 import { App } from './App.tsx'
 import './styles/tokens.css'
 import './styles/base.css'
@@ -9,6 +10,9 @@ import './first-load/stillPicture.css'
 const root = document.getElementById('root')
 if (root === null) throw new Error('index.html has no element #root')
 connectStores()
+if (import.meta.env.IS_SINGLE_FILE)
+  void import('./assignments/teacher/protectCodeDrafts.ts').then(({ protectCodeDrafts }) => protectCodeDrafts())
+guardAgainstDoubleClicks()
 createRoot(root).render(
   <StrictMode>
     <App />

@@ -3,7 +3,6 @@ import { withChallengeDefaults } from '../engine/lecture/task.ts'
 import type { AllowedChallengeAction, Scenario } from '../engine/scenario/scenario.ts'
 import { distinctItems } from '../engine/text/collections.ts'
 import { FAULT_ACTIONS } from '../narration/causes/faultActions.ts'
-import { normalizeVerb } from '../narration/challengeMoves.ts'
 
 /** A student may need several tries at a request, such as a lookup, and further requests make no goal trivial. */
 const MAX_REQUESTS_PER_KIND = 20
@@ -16,7 +15,7 @@ export function listAllowedTaskMoves(task: LectureTask, scenario: Scenario): All
   const listed = task.allowed ?? scenario.allowed
   if (listed) return [...listed]
   const { actions = [] } = withChallengeDefaults(task, scenario).solution ?? {}
-  const verbs = actions.map((action) => normalizeVerb(String(action.do)))
+  const verbs = actions.map((action) => String(action.do))
   return distinctItems(verbs).map((verb) => {
     const times = verbs.filter((other) => other === verb).length
     return { do: verb, times: FAULT_ACTIONS.has(verb) ? times : Math.max(times, MAX_REQUESTS_PER_KIND) }

@@ -2,6 +2,7 @@ import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import { findById } from '../engine/text/collections.ts'
 import type { ClassGrades, ItemGrade, StudentGrade } from './grades.ts'
 import { listAssignmentItems } from './items.ts'
+import { formatUndecidedItems } from './undecided.ts'
 
 /** Removes the marks of a headline, which highlight a `*phrase*` and draw a node `[N3]`. */
 const toPlainHeadline = (claim: string) => claim.replace(/\*([^*]+)\*|\[([\w-]+)\]/g, '$1$2')
@@ -9,10 +10,22 @@ const toPlainHeadline = (claim: string) => claim.replace(/\*([^*]+)\*|\[([\w-]+)
 function nameItems(assignment: LectureDocument, grades: readonly ItemGrade[]) {
   return listAssignmentItems(assignment).flatMap(({ id, kind, stop, keyStep }, i) => {
     const grade = findById(grades, id)
+    const headline = toPlainHeadline(keyStep.claim)
     // The headline of a practice screen does not say what the problem is about.
-    const title = kind === 'problem' ? stop.title : toPlainHeadline(keyStep.claim)
-    return grade ? { ...grade, name: `${i + 1}. ${title}` } : []
+    const title = { question: headline, task: headline, problem: stop.title }[kind]
+    if (grade === undefined) return []
+    return {
+      ...grade,
+      name: `${i + 1}. ${title}`,
+      reason: grade.undecided ? `Undecided. ${grade.reason}` : grade.reason,
+    }
   })
+}
+
+/** Names no answer and no verdict, because Gradescope shows this text before the deadline. */
+function describeUndecidedItems(student: StudentGrade): string[] {
+  const items = formatUndecidedItems(student)
+  return items ? [`Undecided: ${items}. The grader could not interpret an answer, so this score is not final.`] : []
 }
 
 /** Returns the plain text that a teacher sends to a student. */
@@ -20,7 +33,12 @@ export function formatFeedback(assignment: LectureDocument, student: StudentGrad
   const items = nameItems(assignment, student.items).map(({ name, score, max, answer, reason }) =>
     [name, `Points: ${score} of ${max}`, ...(answer === undefined ? [] : [`Answer: ${answer}`]), reason].join('\n'),
   )
-  const head = `${assignment.title}\nStudent ID: ${student.id}\nScore: ${student.score} of ${student.max}`
+  const head = [
+    assignment.title,
+    `Student ID: ${student.id}`,
+    `Score: ${student.score} of ${student.max}`,
+    ...describeUndecidedItems(student),
+  ].join('\n')
   return `${[head, ...items, ...(student.notes ?? [])].join('\n\n')}\n`
 }
 
@@ -39,6 +57,7 @@ export function formatGradescopeResults(assignment: LectureDocument, { students,
     student
       ? `Student ID: ${student.id}`
       : `Submit exactly one hand-in. The files hold ${students.length} valid hand-ins.`,
+    ...(student ? describeUndecidedItems(student) : []),
     ...(student?.notes ?? []),
     ...rejected.map(({ file, reason }) => `${file}: ${reason}`),
   ]

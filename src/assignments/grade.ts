@@ -1,38 +1,35 @@
 import { groupItemsBy } from '../engine/groupItemsBy.ts'
+import type { HandIn } from '../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
-import { addToCount, findById } from '../engine/text/collections.ts'
+import { findById } from '../engine/text/collections.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import { formatCount } from '../engine/text/plural.ts'
 import { createYieldToEventLoop } from '../experiments/experiment.ts'
+import { MAX_NOTES } from '../loading/readHandIn.ts'
 import type { PracticeProblem } from '../problems/problem.ts'
 import { createBoundedCache, getOrCompute, getOwnPropertyValue, sumOfField } from '../protocols/collections.ts'
+import { gradeChoice } from './gradeChoice.ts'
 import { gradeProblemAnswer, loadProblemGenerator } from './gradeProblem.ts'
-import type { AnswerVerdict, ClassGrades, HandInFile, ItemGrade, RejectedFile, StudentGrade } from './grades.ts'
+import type { AnswerVerdict, ClassGrades, HandInFile, ItemGrade, StudentGrade } from './grades.ts'
 import { gradeTaskAnswer } from './gradeTask.ts'
-import type { HandIn } from './handIn.ts'
+import { listHiddenInputWarnings } from './hiddenInputs.ts'
 import {
   type AssignmentItem,
+  findSeedOfAnswer,
   getSeedOfProblem,
   hasPersonalNumbers,
   listAssignmentItems,
-  normalizeStudentId,
 } from './items.ts'
-import { MAX_NOTES, parseHandIn } from './parseHandIn.ts'
-import { DAMAGED_ANSWER_TEXT, loadTaskSetup, type ScenarioLoadingOption } from './taskSetup.ts'
-import { unpackFiles } from './unpackFiles.ts'
+import { type ReceivedFile, receiveFile } from './receiveFiles.ts'
+import { findSameHandInOfOtherSubmitter, type SelectedHandIn, selectHandIns } from './selectHandIns.ts'
+import { loadTaskSetup, type ScenarioLoadingOption } from './taskSetup.ts'
 
 export interface GradingOptions extends ScenarioLoadingOption {
   /** Receives the number of hand-ins that are graded, and the number of all hand-ins. */
   onProgress?(done: number, total: number): void
   readonly signal?: AbortSignal
-}
-
-interface ParsedFile {
-  readonly file: string
-  readonly handIn: HandIn
-  readonly notes: readonly string[]
 }
 
 type AnswerGrader = (answer: unknown, student: string) => AnswerVerdict | Promise<AnswerVerdict>
@@ -43,77 +40,85 @@ export function explainWhyLectureCannotGrade({ assignment }: LectureDocument): s
   return assignment.student_copy && 'This file is the students’ copy, which has no answers. Use the teacher’s file.'
 }
 
+/** Returns a function that lets other work run, and that rejects once `signal` is aborted. */
+function createPause(signal: AbortSignal | undefined): () => Promise<void> {
+  const yieldToEventLoop = createYieldToEventLoop({ progress() {}, cancelled: () => false })
+  return async () => {
+    await yieldToEventLoop(0)
+    signal?.throwIfAborted()
+  }
+}
+
 /**
- * Grades hand-ins and zip files of hand-ins. Rejects only if the assignment cannot be used, or with the reason of the
- * aborted `signal`. `handIns` has each student's answers by the `file` of their grade.
+ * Grades hand-ins and zip files of hand-ins, which are listed in the order of their arrival. Rejects only if the
+ * assignment cannot be used, or with the reason of the aborted `signal`.
  */
 export async function gradeHandIns(
   assignment: LectureDocument,
   files: readonly HandInFile[],
   options: GradingOptions,
-): Promise<ClassGrades & { handIns: Map<string, HandIn> }> {
+): Promise<ClassGrades> {
   const refusal = explainWhyLectureCannotGrade(assignment)
   if (refusal) throw new Error(refusal)
-  const yieldToEventLoop = createYieldToEventLoop({ progress() {}, cancelled: () => false })
-  async function pause(): Promise<void> {
-    await yieldToEventLoop(0)
-    options.signal?.throwIfAborted()
+  const pause = createPause(options.signal)
+  const received: ReceivedFile[][] = []
+  // The files of one folder arrive together.
+  for (const together of groupItemsBy(files, (file) => file.folder ?? file).values()) {
+    const arrival = received.length
+    for (const file of together) received.push(await receiveFile(file, arrival, pause))
   }
-  const { accepted, rejected } = await readHandIns(assignment, files, pause)
-  const items = listAssignmentItems(assignment)
+  const { handInsByStudent, rejected, replaced } = selectHandIns(received.flat(), assignment.id)
+  const groups = [...handInsByStudent.values()]
+  const accepted = groups.filter((group) => group.length === 1).flat()
+  const repeated = groups
+    .filter((group) => group.length > 1)
+    .flatMap((group) => group.map((one) => ({ file: one.file, reason: describeRepeatedId(one, group) })))
+  const handIns = accepted.map(({ handIn }) => handIn)
+  const grades = await gradeAnswers(assignment, handIns, options)
+  const students = accepted.map((one, i) => summarizeStudent(one, grades[i] as ItemGrade[]))
+  const collator = new Intl.Collator('en', { numeric: true })
+  students.sort((a, b) => collator.compare(a.id, b.id))
+  const warnings = listHiddenInputWarnings(assignment).map(({ itemId, reason }) => `${itemId}: ${reason}`)
+  return {
+    students,
+    rejected: [...rejected, ...repeated],
+    ...(replaced.length > 0 && { replaced }),
+    ...(warnings.length > 0 && { warnings }),
+  }
+}
+
+/** Returns the grades of all items for each hand-in. */
+export async function gradeAnswers(
+  assignment: LectureDocument,
+  handIns: readonly HandIn[],
+  options: GradingOptions,
+): Promise<ItemGrade[][]> {
+  const pause = createPause(options.signal)
   const graders = new Map<AssignmentItem, AnswerGrader>()
-  for (const item of items) {
+  for (const item of listAssignmentItems(assignment)) {
     await pause()
     graders.set(item, await createAnswerGrader(assignment, item, options))
   }
-  const students: StudentGrade[] = []
-  options.onProgress?.(0, accepted.length)
-  for (const parsed of accepted) {
+  const results: ItemGrade[][] = []
+  options.onProgress?.(0, handIns.length)
+  for (const handIn of handIns) {
     const grades: ItemGrade[] = []
     for (const [item, gradeAnswer] of graders) {
       await pause()
-      grades.push(await gradeItem(item, parsed.handIn, gradeAnswer))
+      grades.push(await gradeItem(item, handIn, gradeAnswer))
     }
-    students.push(summarizeStudent(parsed, grades))
-    options.onProgress?.(students.length, accepted.length)
+    results.push(grades)
+    options.onProgress?.(results.length, handIns.length)
   }
-  const collator = new Intl.Collator('en', { numeric: true })
-  students.sort((a, b) => collator.compare(a.id, b.id))
-  return { students, rejected, handIns: new Map(accepted.map(({ file, handIn }) => [file, handIn])) }
+  return results
 }
 
-async function readHandIns({ id }: LectureDocument, files: readonly HandInFile[], pause: () => Promise<void>) {
-  const parsedFiles: ParsedFile[] = []
-  const rejected: RejectedFile[] = []
-  const nameCounts = new Map<string, number>()
-  // Files from different folders may arrive under the same name.
-  const toUniqueName = (name: string): string => {
-    const count = addToCount(nameCounts, name)
-    return count === 1 ? name : toUniqueName(`${name} (${count})`)
-  }
-  for (const unpacked of await unpackFiles(files, pause)) {
-    await pause()
-    const file = toUniqueName('reason' in unpacked ? unpacked.file : unpacked.name)
-    const parsed = 'reason' in unpacked ? ({ ...unpacked, ok: false } as const) : parseHandIn(unpacked.content)
-    if (!parsed.ok) rejected.push({ file, reason: parsed.reason })
-    else if (parsed.handIn.assignment === id) parsedFiles.push({ ...parsed, file })
-    else {
-      const other = quoteUserInput(parsed.handIn.assignment)
-      rejected.push({ file, reason: `This hand-in is for another assignment: ${other}, not “${id}”.` })
-    }
-  }
-  const accepted: ParsedFile[] = []
-  for (const group of groupItemsBy(parsedFiles, ({ handIn }) => normalizeStudentId(handIn.student)).values()) {
-    if (group.length === 1) accepted.push(group[0])
-    else for (const one of group) rejected.push({ file: one.file, reason: describeRepeatedId(one, group) })
-  }
-  return { accepted, rejected }
-}
-
-function describeRepeatedId(own: ParsedFile, group: readonly ParsedFile[]): string {
-  const other = group.find((one) => one !== own)?.file
+function describeRepeatedId(own: SelectedHandIn, group: readonly SelectedHandIn[]): string {
+  const same = findSameHandInOfOtherSubmitter(own, group)
+  const other = (same ?? group.find((one) => one !== own))?.file
   const more = group.length > 2 ? ` and in ${formatCount(group.length - 2, 'other file')}` : ''
-  return `The student ID “${own.handIn.student}” is also in ${other}${more}. Keep one of these files, and grade again.`
+  const copied = same ? 'Another submitter handed in the same file. ' : ''
+  return `${copied}The student ID “${own.handIn.student}” is also in ${other}${more}. Keep one of these files, and grade again.`
 }
 
 async function createAnswerGrader(
@@ -121,30 +126,25 @@ async function createAnswerGrader(
   item: AssignmentItem,
   options: ScenarioLoadingOption,
 ): Promise<AnswerGrader> {
-  if (item.kind === 'question') return (answer) => gradeChoice(item, answer)
-  if (item.kind === 'problem') {
-    const generate = await loadProblemGenerator(item)
-    const getLatestProblem = createBoundedCache<PracticeProblem>(1)
-    return (answer, student) => {
-      const seed = getSeedOfProblem(assignment.id, item, student)
-      const problem = getLatestProblem(String(seed), () => generate(seed))
-      return gradeProblemAnswer(problem, answer, hasPersonalNumbers(item))
+  switch (item.kind) {
+    case 'question':
+      return (answer) => gradeChoice(item, answer)
+    case 'problem': {
+      const generate = await loadProblemGenerator(item)
+      const getLatestProblem = createBoundedCache<PracticeProblem>(1)
+      return (answer, student) => {
+        const seed = findSeedOfAnswer(assignment.id, item, student, answer)
+        const problem = getLatestProblem(String(seed), () => generate(seed))
+        const isPersonal = hasPersonalNumbers(item) || seed === getSeedOfProblem(assignment.id, item, student, '')
+        return gradeProblemAnswer(problem, answer, isPersonal)
+      }
+    }
+    case 'task': {
+      const setup = await loadTaskSetup(item, options)
+      const replays = new Map<string, Promise<AnswerVerdict>>()
+      return (answer) => getOrCompute(replays, toCanonicalJson(answer), () => gradeTaskAnswer(setup, answer))
     }
   }
-  const setup = await loadTaskSetup(item, options)
-  const replays = new Map<string, Promise<AnswerVerdict>>()
-  return (answer) => getOrCompute(replays, toCanonicalJson(answer), () => gradeTaskAnswer(setup, answer))
-}
-
-function gradeChoice({ keyStep }: AssignmentItem, answer: unknown): AnswerVerdict {
-  if (typeof answer !== 'string') return { share: 0, reason: DAMAGED_ANSWER_TEXT }
-  const choice = keyStep.choices?.find(({ text }) => text === answer)
-  if (choice === undefined) {
-    const quoted = quoteUserInput(answer)
-    return { share: 0, answer: quoted, reason: `The question has no choice ${quoted}. It may have been edited since.` }
-  }
-  const reason = `${choice.correct ? 'Correct.' : 'This choice is wrong.'} ${choice.explanation ?? ''}`.trim()
-  return { share: choice.correct ? 1 : 0, answer, reason }
 }
 
 const roundScore = (score: number) => Math.round(100 * score) / 100
@@ -163,11 +163,12 @@ async function gradeItem({ id, points }: AssignmentItem, handIn: HandIn, grade: 
       ...texts,
     }
   } catch (error) {
-    return withoutPoints(`The answer cannot be graded: ${thrownErrorMessage(error)}`)
+    return { ...withoutPoints(`The answer cannot be graded: ${thrownErrorMessage(error)}`), undecided: true }
   }
 }
 
-function summarizeStudent({ file, handIn, notes: fileNotes }: ParsedFile, items: ItemGrade[]): StudentGrade {
+export function summarizeStudent(selected: SelectedHandIn, items: readonly ItemGrade[]): StudentGrade {
+  const { file, copies, handIn, notes: fileNotes } = selected
   const unknown = Object.keys(handIn.answers).filter((id) => !findById(items, id))
   const notes = [
     ...fileNotes,
@@ -177,5 +178,13 @@ function summarizeStudent({ file, handIn, notes: fileNotes }: ParsedFile, items:
   ]
   const score = roundScore(sumOfField(items, 'score'))
   const max = roundScore(sumOfField(items, 'max'))
-  return { id: handIn.student, score, max, items, file, ...(notes.length > 0 && { notes }) }
+  return {
+    id: handIn.student,
+    score,
+    max,
+    items,
+    file,
+    ...(copies.length > 0 && { copies }),
+    ...(notes.length > 0 && { notes }),
+  }
 }

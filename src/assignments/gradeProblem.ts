@@ -1,52 +1,86 @@
 import { findById } from '../engine/text/collections.ts'
 import { fieldsOf } from '../engine/text/fields.ts'
-import { quoteUserInput } from '../engine/text/parsedInput.ts'
-import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswers } from '../problems/marking.ts'
-import type { PracticeProblem, ProblemType } from '../problems/problem.ts'
+import { isEmptyEntry } from '../problems/entries.ts'
+import {
+  formatStudentAnswer,
+  type GradedAnswerPart,
+  gradeProblemAnswers,
+  parseStudentAnswers,
+} from '../problems/marking.ts'
+import { MAX_ENTRY_LENGTH, parseStudentAnswer } from '../problems/parseEntry.ts'
+import type { PracticeProblem, ProblemPart, ProblemType } from '../problems/problem.ts'
 import { PROBLEM_TYPES } from '../problems/problemTypes.ts'
 import type { AnswerVerdict } from './grades.ts'
 import type { AssignmentItem } from './items.ts'
 import { DAMAGED_ANSWER_TEXT } from './taskSetup.ts'
-
-/** No right entry comes near this length, and the parser's patterns are slow on very long text. */
-export const MAX_ENTRY_LENGTH = 500
 
 export const loadProblemGenerator = ({ stop }: AssignmentItem) =>
   (findById(PROBLEM_TYPES, stop.practice) as ProblemType).load()
 
 const isText = (entry: unknown): entry is string => typeof entry === 'string'
 
-/** Grades an untrusted answer to the student's own problem. */
+/**
+ * Grades an untrusted answer to the student's own problem. An entry that cannot be read makes the verdict undecided,
+ * and the other entries still earn their share.
+ */
 export function gradeProblemAnswer(problem: PracticeProblem, answer: unknown, isPersonal: boolean): AnswerVerdict {
-  const { seed, entries: written } = fieldsOf(answer)
-  if (!Array.isArray(written) || !written.every(isText)) return { share: 0, reason: DAMAGED_ANSWER_TEXT }
+  const { parts } = problem
+  const { seed, entries } = fieldsOf(answer)
+  const damaged = { share: 0, reason: DAMAGED_ANSWER_TEXT, undecided: true } as const
+  if (typeof seed !== 'number' || !Array.isArray(entries) || !entries.every(isText)) return damaged
   if (seed !== problem.seed) {
     const reason = isPersonal
       ? 'This answer belongs to a problem with different numbers, perhaps that of another student ID.'
       : 'This answer belongs to a problem with different numbers. The problem may have been edited since.'
-    return { share: 0, answer: 'Different numbers', reason, mistake: reason }
+    return { share: 0, answer: 'Different numbers', reason, mistake: reason, undecided: true }
   }
-  const entries = written.map((entry) => entry.slice(0, MAX_ENTRY_LENGTH))
+  if (!entries.slice(parts.length).every(isEmptyEntry)) return damaged
   const values = parseStudentAnswers(problem, entries)
   const { parts: marks, correctCount } = gradeProblemAnswers(problem, values)
   const shown = values.map((value) => (value === undefined ? '?' : formatStudentAnswer(value))).join('; ')
-  const verdict = { share: correctCount / marks.length, answer: shown }
-  const wrong = problem.parts.flatMap((part, i) => (marks[i]?.isCorrect ? [] : { ...part, ...marks[i], i }))
-  const first = wrong.find(({ diagnosis }) => diagnosis) ?? wrong[0]
-  if (first === undefined) return { ...verdict, reason: 'Correct.' }
-  const { label, expected, diagnosis, i } = first
-  const entry = entries[i]?.trim()
-  const sentences = [
-    marks.length > 1 && `${correctCount} of ${marks.length} parts ${correctCount === 1 ? 'is' : 'are'} correct.`,
-    `For “${label}”, the correct answer is ${formatStudentAnswer(expected)}, ${entry ? `not ${quoteUserInput(entry)}` : 'and you entered nothing'}.`,
-    diagnosis,
-  ]
-  const mistake = diagnosis ?? `${entry ? 'Wrong' : 'No'} answer for “${label}”.`
+  const verdict = { share: correctCount / parts.length, answer: shown }
+  const lostParts = parts.flatMap((part, i) =>
+    marks[i]?.isCorrect ? [] : explainLostPart(part, entries[i] ?? '', marks[i]),
+  )
+  const main =
+    lostParts.find(({ isUnreadable }) => isUnreadable) ?? lostParts.find(({ isKnown }) => isKnown) ?? lostParts[0]
+  if (main === undefined) return { ...verdict, reason: 'Correct.' }
+  const count = `${correctCount} of ${parts.length} parts ${correctCount === 1 ? 'is' : 'are'} correct.`
   return {
     ...verdict,
-    reason: sentences.filter(Boolean).join(' '),
-    mistake: isPersonal ? withoutPersonalValues(mistake) : mistake,
+    reason: [...(parts.length > 1 ? [count] : []), ...lostParts.map(({ reason }) => reason)].join(' '),
+    mistake: isPersonal ? withoutPersonalValues(main.mistake) : main.mistake,
+    ...(main.isUnreadable && { undecided: true }),
   }
+}
+
+/** The feedback on one part that earns no points. */
+interface PartFeedback {
+  readonly reason: string
+  /** The text under which the results group this answer. */
+  readonly mistake: string
+  /** Whether the value is a common mistake. */
+  readonly isKnown?: boolean
+  readonly isUnreadable?: boolean
+}
+
+function explainLostPart(part: ProblemPart, entry: string, mark: GradedAnswerPart | undefined): PartFeedback {
+  const { label, expected, explanation } = part
+  const solution = `For “${label}”, the correct answer is ${formatStudentAnswer(expected)}`
+  if (isEmptyEntry(entry))
+    return { reason: `${solution}, and you entered nothing. ${explanation}`, mistake: `No answer for “${label}”.` }
+  const quoted = `“${entry.trim()}”`
+  if (parseStudentAnswer(part, entry).ok)
+    return {
+      reason: `${solution}, not ${quoted}. ${mark?.diagnosis ?? explanation}`,
+      mistake: mark?.diagnosis ?? `Wrong answer for “${label}”.`,
+      isKnown: mark?.diagnosis !== undefined,
+    }
+  const obstacle =
+    entry.length > MAX_ENTRY_LENGTH
+      ? `your entry of ${entry.length} characters is too long to be read`
+      : `your entry ${quoted} cannot be read`
+  return { reason: `${solution}, but ${obstacle}.`, mistake: `Unreadable entry for “${label}”.`, isUnreadable: true }
 }
 
 /** Matches a number, a name such as w3, or the letter of a key, but no constant in a formula such as N + 1 or N/2. */

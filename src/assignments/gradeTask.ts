@@ -1,16 +1,20 @@
 import { evaluateTaskInRun, evaluateTaskOnPage, type TaskGoalVerdict } from '../engine/lecture/task.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
+import { isMessageAction } from '../engine/run/commonActions.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { haveSameJsonText } from '../engine/text/canonical.ts'
 import { isNotUndefined } from '../engine/text/collections.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
+import { fieldsOf } from '../engine/text/fields.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../page-models/resultCalculators.ts'
 import { cacheByIdentity } from '../protocols/collections.ts'
 import type { AnswerVerdict } from './grades.ts'
+import { chooseHiddenInput } from './hiddenInputs.ts'
+import type { JobOutcome } from './jobFunctions.ts'
 import { createModelTaskAnswer } from './modelAnswers.ts'
 import { createTaskAttempt, readSetting, type TaskAttempt } from './taskAttempt.ts'
-import { RefusedAnswerError, type TaskSetup } from './taskSetup.ts'
+import { DAMAGED_ANSWER_TEXT, RefusedAnswerError, type TaskSetup } from './taskSetup.ts'
 
 const notSolved = (reason: string, mistake = reason): AnswerVerdict => ({
   share: 0,
@@ -27,7 +31,9 @@ export async function gradeTaskAnswer(setup: TaskSetup, answer: unknown): Promis
   try {
     return await gradeAttempt(setup, await createTaskAttempt(setup, answer))
   } catch (error) {
-    return { ...notSolved(describeReplayError(error)), answer: 'Not allowed' }
+    const reason = describeReplayError(error)
+    const isForbidden = error instanceof RefusedAnswerError && reason !== DAMAGED_ANSWER_TEXT
+    return isForbidden ? { ...notSolved(reason), answer: 'Not allowed' } : { share: 0, undecided: true, reason }
   }
 }
 
@@ -47,9 +53,8 @@ async function gradeAttempt(setup: TaskSetup, attempt: TaskAttempt): Promise<Ans
     const goal = `The attempt misses the goal “${says.replace(/\.$/, '')}”.`
     return notSolved([describeAttempt(setup, attempt), goal, reason].filter(Boolean).join(' '), reason ?? goal)
   }
-  if (scenario && task.hidden_input !== undefined && !(await matchesSolutionOnHiddenInput(setup, scenario)))
-    // The reason quotes no output or error, because those would reveal the input.
-    return notSolved('The functions meet the goals on the given input, but give a wrong output on a second input.')
+  const failure = scenario && task.functions && (await describeFailureOnHiddenInput(setup, scenario))
+  if (failure) return notSolved(failure)
   return { share: 1, answer: 'Solved', reason: 'Every goal is met.' }
 }
 
@@ -64,8 +69,10 @@ function describeAttempt({ task, scenario: original }: TaskSetup, { scenario }: 
   })
   const moves = scenario.actions
     .slice(original?.actions.length)
-    .map(({ do: verb, node, message }) =>
-      [verb, node, message && `message ${JSON.stringify(message)}`].filter(isNotUndefined).join(' '),
+    .map((move) =>
+      [move.do, move.node, isMessageAction(move) ? `message ${move.message}` : undefined]
+        .filter(isNotUndefined)
+        .join(' '),
     )
   const parts = [...settings, ...(moves.length > MAX_DESCRIBED_MOVES ? [`${moves.length} moves`] : moves)]
   return parts.length === 0 ? undefined : `Attempt: ${parts.join(', ')}.`
@@ -82,21 +89,34 @@ export async function evaluateAttempt(setup: TaskSetup, { scenario, at }: TaskAt
   return evaluateTaskInRun(goals, protocol, scenario, recordingStepLimit(protocol))
 }
 
-/** Returns the sample solution's output on the hidden input, or undefined if its job fails or the input is invalid. */
-export const runSolutionOnHiddenInput = cacheByIdentity(async (setup: TaskSetup): Promise<string[] | undefined> => {
-  const { runOnHiddenInput } = await import('./jobFunctions.ts')
+const getSolvedScenario = cacheByIdentity(
+  async (setup: TaskSetup) => (await createTaskAttempt(setup, await createModelTaskAnswer(setup))).scenario,
+)
+
+/** Runs the sample solution on the given input or on another text. Returns undefined if it fails or is invalid. */
+export async function runSampleSolution(setup: TaskSetup, text?: string): Promise<JobOutcome | undefined> {
+  const { runJob } = await import('./jobFunctions.ts')
   try {
-    const { scenario } = await createTaskAttempt(setup, await createModelTaskAnswer(setup))
-    return scenario && runOnHiddenInput(scenario, setup.task)
+    const scenario = await getSolvedScenario(setup)
+    return scenario && runJob(scenario, setup.task, text)
   } catch (error) {
     if (error instanceof RefusedAnswerError) return undefined
     throw error
   }
-})
+}
 
-async function matchesSolutionOnHiddenInput(setup: TaskSetup, attempt: Scenario): Promise<boolean> {
-  const { runOnHiddenInput } = await import('./jobFunctions.ts')
-  const expected = await runSolutionOnHiddenInput(setup)
-  // A faulty hidden input is the teacher's mistake, which `findAssignmentProblems` reports.
-  return expected === undefined || haveSameJsonText(runOnHiddenInput(attempt, setup.task), expected)
+/** The reason quotes no output or error, because those would reveal the input. */
+async function describeFailureOnHiddenInput(setup: TaskSetup, attempt: Scenario): Promise<string | undefined> {
+  const { item, task } = setup
+  const text = chooseHiddenInput(item, fieldsOf(attempt.config).job ?? null)
+  const expected = text === undefined ? undefined : await runSampleSolution(setup, text)
+  // A missing or faulty hidden input is the teacher's mistake, which grading reports as a warning.
+  if (expected === undefined) return undefined
+  const actual = (await import('./jobFunctions.ts')).runJob(attempt, task, text)
+  if (actual === undefined || !haveSameJsonText(actual.output, expected.output))
+    return 'The functions meet the goals on the given input, but give a wrong output on a second input.'
+  // The output cannot show that a combiner works, because it is the same without a combiner.
+  if (haveSameJsonText(task.functions, ['combine']) && actual.sentPairs > expected.sentPairs)
+    return 'The combiner meets the goals on the given input, but merges too few pairs of a second input.'
+  return undefined
 }

@@ -1,33 +1,31 @@
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import { findById } from '../engine/text/collections.ts'
+import { formatSpreadsheetCsv } from '../engine/text/csv.ts'
 import type { ClassGrades } from './grades.ts'
 import { listAssignmentItems } from './items.ts'
+import { formatUndecidedItems } from './undecided.ts'
 
-/** Without it, Excel reads the file in a legacy code page. */
-const BYTE_ORDER_MARK = '\uFEFF'
-const FORMULA_START = /^\s*[=+\-@＝＋－＠]|^[\t\r]/
-/** Excel keeps a plain integer of up to 11 digits, but rewrites 007, longer numbers, 1E5 and 3-12. */
-const REWRITTEN_BY_EXCEL = /^(?![1-9]\d{0,10}$)\d[\d.:/eE-]*$/
-
-function formatTextCell(text: string): string {
-  const cell = FORMULA_START.test(text) ? `'${text}` : REWRITTEN_BY_EXCEL.test(text) ? `="${text}"` : text
-  return /[",;\t\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell
-}
-
-/** Returns a table with one row for each student and one column for each item. */
+/**
+ * Returns a table with one row for each student and one column for each item. If an answer is undecided, a last column
+ * names its item, so that the scores stay numbers.
+ */
 export function formatGradebookCsv(assignment: LectureDocument, { students }: ClassGrades): string {
   const columns = listAssignmentItems(assignment)
-  const rows = students.map(({ id, score, max, items }) => [
-    formatTextCell(id),
+  const undecided = students.map(formatUndecidedItems)
+  const hasUndecided = undecided.some(Boolean)
+  const rows = students.map(({ id, score, max, items }, row) => [
+    { identifier: id },
     score,
     max,
     ...columns.map((item) => findById(items, item.id)?.score),
+    ...(hasUndecided ? [undecided[row]] : []),
   ])
   const header = [
     'Student ID',
     'Score',
     'Max',
-    ...columns.map(({ stop }, i) => formatTextCell(`Item ${i + 1}: ${stop.title}`)),
+    ...columns.map(({ stop }, i) => `Item ${i + 1}: ${stop.title}`),
+    ...(hasUndecided ? ['Undecided'] : []),
   ]
-  return BYTE_ORDER_MARK + [header, ...rows].map((cells) => `${cells.join(',')}\r\n`).join('')
+  return formatSpreadsheetCsv([header, ...rows])
 }

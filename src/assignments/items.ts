@@ -1,26 +1,29 @@
 import type { LectureDocument, LectureScreen, LectureStop } from '../engine/lecture/lecture.ts'
-import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
+import { type ItemKind, isItemKind, type LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
+import { fieldsOf } from '../engine/text/fields.ts'
 import { fnv1aHash } from '../engine/text/fnv1aHash.ts'
 
-/** A screen of an assignment that earns points. */
-export interface AssignmentItem {
+interface ItemOfKind<Kind extends ItemKind> {
   readonly id: string
-  readonly kind: 'question' | 'problem' | 'task'
+  readonly kind: Kind
   readonly points: number
   readonly stop: LectureStop
-  readonly keyStep: LectureKeyStep
+  readonly keyStep: Extract<LectureKeyStep, { kind: Kind }>
   readonly screen: LectureScreen
 }
+
+/** A screen of an assignment that earns points. */
+export type AssignmentItem<Kind extends ItemKind = ItemKind> = { [One in Kind]: ItemOfKind<One> }[Kind]
 
 /** Lists the questions, practice problems and tasks in order. Students never see optional stops, so those have no items. */
 export function listAssignmentItems({ sections }: LectureDocument): AssignmentItem[] {
   return sections.flatMap(({ stops }, i) =>
     stops.flatMap((stop, j) =>
       stop.beats.flatMap((keyStep, k): AssignmentItem[] => {
-        const { id, points = 1, choices, task } = keyStep
-        const kind = choices ? 'question' : task ? 'task' : stop.practice && 'problem'
-        const screen = { section: i, stop: j, keyStep: k }
-        return kind && id !== undefined && !stop.optional ? [{ id, kind, points, stop, keyStep, screen }] : []
+        const { id, kind } = keyStep
+        if (!isItemKind(kind, true) || id === undefined || stop.optional) return []
+        const { points = 1 } = keyStep as AssignmentItem['keyStep']
+        return [{ id, kind, points, stop, keyStep, screen: { section: i, stop: j, keyStep: k } } as AssignmentItem]
       }),
     ),
   )
@@ -36,7 +39,23 @@ export const hasPersonalNumbers = ({ kind, keyStep }: AssignmentItem): boolean =
   kind === 'problem' && keyStep.at === ''
 
 /** Returns the seed of a student's problem. Stored hand-ins depend on the result, so this rule must never change. */
-export function getSeedOfProblem(assignmentId: string, item: AssignmentItem, studentId: string): number {
-  if (!hasPersonalNumbers(item)) return Number(item.keyStep.at)
+export function getSeedOfProblem(
+  assignmentId: string,
+  item: AssignmentItem,
+  studentId: string,
+  at = item.keyStep.at,
+): number {
+  if (at !== '') return Number(at)
   return 1 + (fnv1aHash(`${assignmentId}/${item.id}/${normalizeStudentId(studentId)}`) % PERSONAL_SEED_COUNT)
+}
+
+/** Returns the seed of the problem that an untrusted answer belongs to, or the current seed if no version had it. */
+export function findSeedOfAnswer(
+  assignmentId: string,
+  item: AssignmentItem<'problem'>,
+  studentId: string,
+  answer: unknown,
+): number {
+  const seeds = (item.keyStep.earlier_at ?? []).map((at) => getSeedOfProblem(assignmentId, item, studentId, at))
+  return seeds.find((seed) => seed === fieldsOf(answer).seed) ?? getSeedOfProblem(assignmentId, item, studentId)
 }

@@ -30,17 +30,27 @@ export function describeFirstFunctionFailure(scenario: Scenario): string | undef
   return failure && `The ${failure.function} function fails: ${failure.message.replace(/\.$/, '')}.`
 }
 
-/** Returns the job's output on the task's hidden input in a comparable form, or undefined if the job fails. */
-export function runOnHiddenInput(scenario: Scenario, { hidden_input = '', functions = [] }: LectureTask) {
-  const input = divideLikeInputOf(scenario, hidden_input)
+export interface JobOutcome {
+  /** The text of the output, in a comparable form. */
+  readonly output: readonly string[]
+  /** The number of pairs that the map tasks send to the reducers. */
+  readonly sentPairs: number
+}
+
+/** Runs the job on its own input or on another text. Returns undefined if the job fails. */
+export function runJob(scenario: Scenario, { functions = [] }: LectureTask, text?: string): JobOutcome | undefined {
+  const input = text === undefined ? configOf(scenario).input : divideLikeInputOf(scenario, text)
   const config = configOf(validateAttempt({ ...scenario, config: { ...configOf(scenario), input } }))
-  const tasks = runTasksWithoutSimulation(settingsOfEachJob(config), jobInputFiles(config, undefined))
+  const inputFiles = jobInputFiles(config, text === undefined ? scenario.files : undefined)
+  const tasks = runTasksWithoutSimulation(settingsOfEachJob(config), inputFiles)
+  let sentPairs = 0
   let next = tasks.next()
-  while (!next.done && !next.value.error) next = tasks.next()
+  for (; !next.done && !next.value.error; next = tasks.next()) sentPairs += next.value.sentPairs ?? 0
   const files = next.done ? next.value?.map(({ data }) => data) : undefined
+  if (files === undefined) return undefined
   // The file and the position of a pair matter only if the student's functions choose them.
   const isOrdered = functions.includes('partition') || functions.includes('compare')
-  return files && (isOrdered ? files : files.flatMap((data) => data.split('\n').filter(Boolean)).sort())
+  return { output: isOrdered ? files : files.flatMap((data) => data.split('\n').filter(Boolean)).sort(), sentPairs }
 }
 
 /** Divides the lines among the job's file names, so that map still sees those names, and a combiner several splits. */

@@ -1,3 +1,4 @@
+import { HAND_IN_SCHEMA_VERSION, type HandIn, type ItemAnswer, type TaskAnswer } from '../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import { applyTaskSolution } from '../engine/lecture/task.ts'
 import { formatErrorSentences } from '../engine/scenario/createExpectedGotError.ts'
@@ -6,7 +7,6 @@ import { createRecord, namesOfItems } from '../engine/text/collections.ts'
 import { scenarioFormats } from '../narration/registry.ts'
 import { formatStudentAnswer } from '../problems/marking.ts'
 import { loadProblemGenerator } from './gradeProblem.ts'
-import { HAND_IN_SCHEMA_VERSION, type HandIn, type ItemAnswer, type TaskAnswer } from './handIn.ts'
 import { type AssignmentItem, getSeedOfProblem, listAssignmentItems } from './items.ts'
 import { readSetting } from './taskAttempt.ts'
 import { AUTHOR_ONLY_ACTION_FIELDS } from './taskMoves.ts'
@@ -19,10 +19,16 @@ export async function createModelHandIn(
   options: ScenarioLoadingOption,
 ): Promise<HandIn> {
   async function createAnswer(item: AssignmentItem): Promise<ItemAnswer | undefined> {
-    if (item.kind === 'question') return item.keyStep.choices?.find(({ correct }) => correct)?.text
-    if (item.kind === 'task') return createModelTaskAnswer(await loadTaskSetup(item, options))
-    const { seed, parts } = (await loadProblemGenerator(item))(getSeedOfProblem(assignment.id, item, student))
-    return { seed, entries: parts.map(({ expected }) => formatStudentAnswer(expected)) }
+    switch (item.kind) {
+      case 'question':
+        return item.keyStep.choices.find(({ correct }) => correct)?.text
+      case 'task':
+        return createModelTaskAnswer(await loadTaskSetup(item, options))
+      case 'problem': {
+        const { seed, parts } = (await loadProblemGenerator(item))(getSeedOfProblem(assignment.id, item, student))
+        return { seed, entries: parts.map(({ expected }) => formatStudentAnswer(expected)) }
+      }
+    }
   }
   const answers: Record<string, unknown> = {}
   for (const item of listAssignmentItems(assignment)) answers[item.id] = await createAnswer(item)

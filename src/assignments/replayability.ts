@@ -1,8 +1,10 @@
 import { isFailureRoundUrl, isLiveSystemPage, type LectureDocument } from '../engine/lecture/lecture.ts'
+import { haveSameJsonText } from '../engine/text/canonical.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
 import { capitalize } from '../engine/text/plural.ts'
 import { checkTaskInRun } from '../page-models/checkTask.ts'
-import { evaluateAttempt, gradeTaskAnswer, runSolutionOnHiddenInput } from './gradeTask.ts'
+import { evaluateAttempt, gradeTaskAnswer, runSampleSolution } from './gradeTask.ts'
+import { normalizeSpaces } from './hiddenInputGenerators.ts'
 import { type AssignmentItem, listAssignmentItems } from './items.ts'
 import { createModelTaskAnswer } from './modelAnswers.ts'
 import { findStepOfItem, loadTaskSetup, type ScenarioLoadingOption } from './taskSetup.ts'
@@ -20,18 +22,35 @@ export async function findAssignmentProblems(
 ): Promise<AssignmentProblem[]> {
   const items = listAssignmentItems(assignment)
   if (items.length === 0) return [{ reason: 'The assignment has no question, practice problem or task.' }]
-  // A hand-in names a choice by its text.
-  const problems: AssignmentProblem[] = items
-    .filter(({ keyStep: { choices = [] } }) => new Set(choices.map(({ text }) => text)).size < choices.length)
-    .map(({ id }) => ({ itemId: id, reason: 'Two choices have the same text.' }))
-  for (const item of items.filter(({ kind }) => kind === 'task')) {
-    const reason = await explainWhyTaskCannotBeReplayed(item, options).catch(thrownErrorMessage)
+  const problems: AssignmentProblem[] = []
+  for (const item of items) {
+    const reason = await explainWhyItemCannotBeGraded(item, options).catch(thrownErrorMessage)
     if (reason) problems.push({ itemId: item.id, reason })
   }
   return problems
 }
 
-async function explainWhyTaskCannotBeReplayed(item: AssignmentItem, options: ScenarioLoadingOption) {
+async function explainWhyItemCannotBeGraded(
+  item: AssignmentItem,
+  options: ScenarioLoadingOption,
+): Promise<string | undefined> {
+  switch (item.kind) {
+    case 'question': {
+      // A hand-in names a choice by its text.
+      const texts = item.keyStep.choices.map(({ text }) => normalizeSpaces(text))
+      return hasRepeatedText(texts) ? 'Two choices have the same text.' : undefined
+    }
+    case 'task':
+      return explainWhyTaskCannotBeReplayed(item, options)
+    case 'problem':
+      return undefined
+  }
+}
+
+const hasRepeatedText = (texts: readonly string[]): boolean =>
+  texts.some((text, i) => text !== '' && texts.indexOf(text) < i)
+
+async function explainWhyTaskCannotBeReplayed(item: AssignmentItem<'task'>, options: ScenarioLoadingOption) {
   const { at } = item.keyStep
   if (isLiveSystemPage(item.stop.page) && !isFailureRoundUrl(at))
     return 'A task on a live system cannot be replayed, because its gauges never stop changing.'
@@ -47,7 +66,10 @@ async function explainWhyTaskCannotBeReplayed(item: AssignmentItem, options: Sce
   if (fault) return `${capitalize(fault.replace(/\.$/, ''))}.`
   const { share, reason } = await gradeTaskAnswer(setup, await createModelTaskAnswer(setup))
   if (share < 1) return `The sample solution would earn no points. ${reason}`
-  if (task.hidden_input !== undefined && !(await runSolutionOnHiddenInput(setup))?.join(''))
-    return 'The sample solution fails on the hidden input, or gives no output for it.'
+  if (task.hidden_input === undefined) return undefined
+  const hidden = await runSampleSolution(setup, task.hidden_input)
+  if (!hidden?.output.join('')) return 'The sample solution fails on the hidden input, or gives no output for it.'
+  if (haveSameJsonText(hidden.output, (await runSampleSolution(setup))?.output))
+    return 'The sample solution gives the same output for both inputs, so constants would pass. Change the hidden input.'
   return undefined
 }

@@ -1,7 +1,8 @@
 import type { LectureDocument, LectureSection, LectureStop } from '../engine/lecture/lecture.ts'
-import type { LectureKeyStep, LectureTask, TaskGoal } from '../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, LectureTask, QuestionChoice, TaskGoal } from '../engine/lecture/lectureKeyStep.ts'
 import { withChallengeDefaults } from '../engine/lecture/task.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { fnv1aHash } from '../engine/text/fnv1aHash.ts'
 import { listAllowedTaskMoves, mayTargetAllNodes } from './allowedTaskMoves.ts'
 
 interface StudentCopyOptions {
@@ -17,7 +18,9 @@ export async function createStudentCopy(assignment: LectureDocument, options: St
   const hasHints = assignment.assignment?.hints === true
   const copySection = async (section: LectureSection) => {
     // An answer screen can be a stop of its own.
-    const stops = section.stops.filter(({ optional, beats }) => !optional && beats.some(({ answer }) => !answer))
+    const stops = section.stops.filter(
+      ({ optional, beats }) => !optional && beats.some(({ kind }) => kind !== 'answer'),
+    )
     return {
       ...pick(section, 'id', 'title', 'summary'),
       stops: await Promise.all(stops.map((stop) => copyStop(stop, hasHints, options))),
@@ -26,22 +29,36 @@ export async function createStudentCopy(assignment: LectureDocument, options: St
   const sections = await Promise.all(assignment.sections.map(copySection))
   return {
     ...pick(assignment, 'schema', 'id', 'title', 'summary', 'formulas'),
-    assignment: { hints: hasHints, student_copy: true },
+    assignment: { ...pick(assignment.assignment ?? {}, 'changed_at'), hints: hasHints, student_copy: true },
     sections: sections.filter(({ stops }) => stops.length > 0),
   }
 }
 
 async function copyStop(stop: LectureStop, hasHints: boolean, { loadScenario }: StudentCopyOptions) {
   const scenario = stop.scenario === undefined ? undefined : await loadScenario(stop.scenario)
-  // The name of a built-in scenario would lead the player to its solution, or to key steps that explain a task's run.
-  const keepsName =
-    typeof stop.scenario === 'string' &&
-    !(scenario?.goal ?? scenario?.hints ?? scenario?.solution) &&
-    !stop.beats.some(({ task }) => task)
   return {
-    ...pick(stop, 'id', 'title', 'question', 'slides', 'page', 'text', 'practice'),
-    ...(scenario && { scenario: keepsName ? stop.scenario : copyScenario(scenario) }),
-    beats: stop.beats.filter(({ answer }) => !answer).map((keyStep) => copyKeyStep(keyStep, scenario, hasHints)),
+    ...pick(stop, 'id', 'title', 'question', 'slides'),
+    ...copySource(stop, scenario),
+    beats: stop.beats.flatMap((keyStep) => copyKeyStep(keyStep, scenario, hasHints) ?? []),
+  }
+}
+
+function copySource(stop: LectureStop, scenario: Scenario | undefined): object {
+  switch (stop.kind) {
+    case 'run': {
+      // The name of a built-in scenario would lead the player to its solution, or to key steps that explain a task's run.
+      const keepsName =
+        typeof stop.scenario === 'string' &&
+        !(scenario?.goal ?? scenario?.hints ?? scenario?.solution) &&
+        !stop.beats.some(({ kind }) => kind === 'task')
+      return { scenario: keepsName ? stop.scenario : scenario && copyScenario(scenario) }
+    }
+    case 'page':
+      return pick(stop, 'page')
+    case 'text':
+      return { text: true }
+    case 'practice':
+      return pick(stop, 'practice')
   }
 }
 
@@ -53,11 +70,30 @@ const copyScenario = (scenario: Scenario) => ({
 
 const copyGoal = (goal: TaskGoal) => pick(goal, 'says', 'check', 'ever')
 
-const copyKeyStep = (keyStep: LectureKeyStep, scenario: Scenario | undefined, hasHints: boolean) => ({
-  ...pick(keyStep, 'id', 'points', 'at', 'label', 'claim', 'body', 'subjects', 'show', 'in_flight', 'logical_time'),
-  ...(keyStep.choices && { choices: keyStep.choices.map((choice) => pick(choice, 'text')) }),
-  ...(keyStep.task && { task: copyTask(keyStep.task, scenario, hasHints) }),
+const copyChoice = ({ text, earlier_texts }: QuestionChoice) => ({
+  text,
+  ...(earlier_texts && { earlier_hashes: earlier_texts.map(fnv1aHash) }),
 })
+
+/** Returns undefined for a screen that students must not get. */
+function copyKeyStep(keyStep: LectureKeyStep, scenario: Scenario | undefined, hasHints: boolean): object | undefined {
+  const common = {
+    ...pick(keyStep, 'id'),
+    ...('points' in keyStep && pick(keyStep, 'points')),
+    ...pick(keyStep, 'at', 'label', 'claim', 'body', 'subjects', 'show', 'in_flight', 'logical_time'),
+  }
+  switch (keyStep.kind) {
+    case 'plain':
+    case 'problem':
+      return common
+    case 'question':
+      return { ...common, choices: keyStep.choices.map(copyChoice) }
+    case 'task':
+      return { ...common, task: copyTask(keyStep.task, scenario, hasHints) }
+    case 'answer':
+      return undefined
+  }
+}
 
 function copyTask(written: LectureTask, scenario: Scenario | undefined, hasHints: boolean) {
   const task = withChallengeDefaults(written, scenario)

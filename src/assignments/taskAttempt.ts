@@ -1,5 +1,6 @@
 import type { TaskSetting } from '../engine/lecture/lectureKeyStep.ts'
 import { withTaskSettings } from '../engine/lecture/task.ts'
+import { isMessageAction } from '../engine/run/commonActions.ts'
 import { remapUserActionsByEventName, withEventNames } from '../engine/run/realignActions.ts'
 import { valueAtResultPath } from '../engine/run/resultSnapshot.ts'
 import { markScenarioChangedAtStep, type Scenario } from '../engine/scenario/scenario.ts'
@@ -10,7 +11,7 @@ import { fieldsOf } from '../engine/text/fields.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import { loadScenarioDependencies } from '../loading/loadScenarioDependencies.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
-import { findChangedFixedPageField } from '../page-models/fixedPageFields.ts'
+import { explainWhyPageStateIsNotOffered } from '../page-models/fixedPageFields.ts'
 import { validateAttempt, withStudentMoves } from './taskMoves.ts'
 import { DAMAGED_ANSWER_TEXT, type RunTaskSetup, recordScenario, refuseAnswer, type TaskSetup } from './taskSetup.ts'
 
@@ -54,14 +55,13 @@ function withRealignedScript(edited: Scenario, original: Scenario): Scenario {
     { ...changed, actions },
     original,
   )
-  return { ...scenario, actions: scenario.actions.filter((one) => one.message === undefined || !strays.includes(one)) }
+  return { ...scenario, actions: scenario.actions.filter((one) => !isMessageAction(one) || !strays.includes(one)) }
 }
 
-async function checkUrlState({ item, task }: TaskSetup, at: unknown): Promise<string> {
+async function checkUrlState({ item }: TaskSetup, at: unknown): Promise<string> {
   if (typeof at !== 'string' || at.length > MAX_URL_STATE_LENGTH) refuseAnswer(DAMAGED_ANSWER_TEXT)
-  const start = item.keyStep.at
-  const field = await findChangedFixedPageField(item.stop.page ?? '', { start, solution: task.solution?.at, at })
-  if (field) refuseAnswer(`The answer changes the ${field}, which this task does not offer.`)
+  const reason = await explainWhyPageStateIsNotOffered(item.stop.page ?? '', item.keyStep, at)
+  if (reason) refuseAnswer(reason)
   return at
 }
 

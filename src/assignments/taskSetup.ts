@@ -15,7 +15,7 @@ export interface ScenarioLoadingOption {
 
 /** A task as the teacher's file defines it. A task on a page has no scenario. */
 export interface TaskSetup {
-  readonly item: AssignmentItem
+  readonly item: AssignmentItem<'task'>
   readonly task: LectureTask
   readonly scenario?: Scenario
   /** The step that the task's screen shows. */
@@ -43,8 +43,8 @@ export function recordScenario(scenario: Scenario): Recording {
 export const findStepOfItem = ({ keyStep }: AssignmentItem, scenario: Scenario): number | undefined =>
   findStepNumbersOfKeySteps(recordScenario(scenario), [keyStep], true)[0]
 
-export async function loadTaskSetup(item: AssignmentItem, options: ScenarioLoadingOption): Promise<TaskSetup> {
-  const { task = {} } = item.keyStep
+export async function loadTaskSetup(item: AssignmentItem<'task'>, options: ScenarioLoadingOption): Promise<TaskSetup> {
+  const { task } = item.keyStep
   if (item.stop.scenario === undefined) return { item, task, step: 0 }
   const scenario = await options.loadScenario(item.stop.scenario)
   return { item, task: withChallengeDefaults(task, scenario), scenario, step: findStepOfItem(item, scenario) ?? 0 }

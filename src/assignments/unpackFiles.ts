@@ -1,15 +1,22 @@
-// The Node.js build of fflate imports modules that a browser bundle of the library does not have.
-import { Inflate } from 'fflate/browser'
 import { formatWithSeparators } from '../engine/text/plural.ts'
+import { inflateUpTo } from '../loading/inflateUpTo.ts'
+import { MAX_HAND_IN_BYTES } from '../loading/readHandIn.ts'
 import type { HandInFile, RejectedFile } from './grades.ts'
-import { MAX_HAND_IN_BYTES } from './parseHandIn.ts'
 import { isZipFile, listZipEntries, type ZipEntry } from './zipEntries.ts'
 
-/** The limits of a zip file, including the zip files in it. A student's own zip file must not use up the class's limit. */
-export const ZIP_LIMITS = { bytes: 200e6, nestedBytes: 10e6, entries: 50_000, nestedEntries: 5_000, depth: 3 } as const
+/**
+ * The limits of a zip file, including the zip files in it. A student's own (nested) zip file must not use up the
+ * class's limit. `bytes` limits the files that stay in memory. `zipBytes` limits the zip files inside, which may be
+ * large because of a report, and which are discarded once they are read.
+ */
+export const ZIP_LIMITS = {
+  outer: { bytes: 200e6, zipBytes: 2e9, entries: 50_000 },
+  nested: { bytes: 10e6, zipBytes: 100e6, entries: 5_000 },
+  depth: 3,
+} as const
 
-/** The data expands at most about 1,000 times, so a limit is never exceeded by more than about 1 MB. */
-const INFLATE_CHUNK_BYTES = 1024
+/** The number of bytes that show whether a file can be a hand-in. */
+const HEAD_BYTES = 512
 
 /** Whether an operating system has added the file to a folder or zip file. */
 const isSystemFile = (path: string): boolean =>
@@ -25,34 +32,31 @@ type UnpackedFile = HandInFile | RejectedFile
 /** The work that has gone into one of the teacher's files. */
 interface Unpacking {
   bytes: number
+  zipBytes: number
   entries: number
   pause(): Promise<void>
 }
 
-/** Replaces each zip file by the files in it, or by the reason why it cannot be unpacked. */
-export async function unpackFiles(files: readonly HandInFile[], pause: () => Promise<void>): Promise<UnpackedFile[]> {
-  const unpacked: UnpackedFile[][] = []
-  for (const file of files)
-    if (!isSystemFile(file.name)) unpacked.push(await unpackFile(file, 0, { bytes: 0, entries: 0, pause }))
-  return unpacked.flat()
+/** Replaces a zip file by the files in it, or by the reason why it cannot be unpacked. */
+export async function unpackFile(file: HandInFile, pause: () => Promise<void>): Promise<UnpackedFile[]> {
+  return isSystemFile(file.name) ? [] : unpackAtDepth(file, 0, { bytes: 0, zipBytes: 0, entries: 0, pause })
 }
 
-async function unpackFile(file: HandInFile, depth: number, work: Unpacking): Promise<UnpackedFile[]> {
+async function unpackAtDepth(file: HandInFile, depth: number, work: Unpacking): Promise<UnpackedFile[]> {
   const { name, content } = file
   if (typeof content === 'string' || !isZipFile(content)) return [file]
   const refuse = (reason: string) => [{ file: name, reason }]
   if (depth >= ZIP_LIMITS.depth) return refuse(`Zip files may be nested at most ${ZIP_LIMITS.depth} levels deep.`)
-  const maxBytes = depth === 0 ? ZIP_LIMITS.bytes : ZIP_LIMITS.nestedBytes
-  const tooLarge = refuse(`This zip file unpacks to more than ${maxBytes / 1e6} MB, which is the limit.`)
-  if (depth > 0 && content.length > maxBytes) return tooLarge
-  const maxEntries = depth === 0 ? ZIP_LIMITS.entries : ZIP_LIMITS.nestedEntries
+  const limits = depth === 0 ? ZIP_LIMITS.outer : ZIP_LIMITS.nested
+  if (depth > 0 && content.length > limits.zipBytes)
+    return refuse(`This zip file is larger than ${limits.zipBytes / 1e6} MB, which is the limit within a zip file.`)
   const entries: ZipEntry[] = []
   try {
     for (const entry of listZipEntries(content)) {
       const limit =
-        entries.push(entry) > maxEntries
-          ? maxEntries
-          : work.entries + entries.length > ZIP_LIMITS.entries && ZIP_LIMITS.entries
+        entries.push(entry) > limits.entries
+          ? limits.entries
+          : work.entries + entries.length > ZIP_LIMITS.outer.entries && ZIP_LIMITS.outer.entries
       if (limit) return refuse(`This zip file exceeds the limit of ${formatWithSeparators(limit)} files.`)
     }
   } catch {
@@ -60,14 +64,18 @@ async function unpackFile(file: HandInFile, depth: number, work: Unpacking): Pro
   }
   if (entries.some(({ path }) => OFFICE_ENTRIES.includes(path))) return refuse(OFFICE_DOCUMENT_TEXT)
   work.entries += entries.length
-  const bytesBefore = work.bytes
+  const before = { ...work }
   const unpacked: UnpackedFile[][] = []
   for (const entry of entries) {
     if (entry.path.endsWith('/') || isSystemFile(entry.path)) continue
     await work.pause()
     const inner = readEntry(`${name}/${entry.path}`, entry, work)
-    unpacked.push('reason' in inner ? [inner] : await unpackFile(inner, depth + 1, work))
-    if (work.bytes - bytesBefore > maxBytes) return tooLarge
+    unpacked.push('reason' in inner ? [inner] : await unpackAtDepth(inner, depth + 1, work))
+    for (const kind of ['bytes', 'zipBytes'] as const)
+      if (work[kind] - before[kind] > limits[kind])
+        return refuse(
+          `This zip file unpacks to more than ${formatWithSeparators(limits[kind] / 1e6)} MB, which is the limit.`,
+        )
   }
   return entries.length === 0 ? refuse('This zip file is empty.') : unpacked.flat()
 }
@@ -79,38 +87,32 @@ function readEntry(name: string, { storage, data }: ZipEntry, work: Unpacking): 
   if (storage === 'encrypted') return { file: name, reason: 'This file is protected by a password.' }
   if (storage === 'unsupported')
     return { file: name, reason: 'This file uses an unsupported compression method. Unpack the zip file yourself.' }
-  const chunks: Uint8Array[] = []
-  let size = 0
-  const add = (chunk: Uint8Array) => {
-    if (chunk.length > 0) chunks.push(chunk)
-    size += chunk.length
-    work.bytes += chunk.length
+  const readUpTo = (maxBytes: number, count?: (bytes: number) => void) => {
+    if (storage !== 'stored') return inflateUpTo(data, maxBytes, count).toBytes()
+    count?.(Math.min(data.length, maxBytes + 1))
+    return data.slice(0, maxBytes + 1)
   }
-  const inflater = new Inflate(add)
   try {
-    for (let at = 0; at < data.length && size <= countUsefulBytes(chunks[0]); at += INFLATE_CHUNK_BYTES) {
-      const chunk = data.subarray(at, at + INFLATE_CHUNK_BYTES)
-      if (storage === 'stored') add(chunk)
-      else inflater.push(chunk, at + chunk.length === data.length)
+    const head = readUpTo(HEAD_BYTES)
+    const kind = isZipFile(head) ? 'zipBytes' : 'bytes'
+    const count = (bytes: number) => {
+      work[kind] += bytes
     }
+    const maxBytes = countUsefulBytes(head)
+    if (head.length > HEAD_BYTES && head.length <= maxBytes) return { name, content: readUpTo(maxBytes, count) }
+    count(head.length)
+    return { name, content: head }
   } catch {
     return { file: name, reason: 'This file is damaged, so it cannot be unpacked.' }
   }
-  const content = new Uint8Array(size)
-  let offset = 0
-  for (const chunk of chunks) {
-    content.set(chunk, offset)
-    offset += chunk.length
-  }
-  return { name, content }
 }
 
 /** The bytes that may precede the `{` of a hand-in: white space, byte order marks, and the zeros of UTF-16. */
 const LEADING_BYTES = [0, 9, 10, 13, 32, 0xef, 0xbb, 0xbf, 0xfe, 0xff]
 
 /** Students often upload a report too. Its first bytes are enough to reject it, so it need not count toward the limit. */
-function countUsefulBytes(head: Uint8Array = new Uint8Array()): number {
-  if (isZipFile(head)) return ZIP_LIMITS.nestedBytes
+function countUsefulBytes(head: Uint8Array): number {
+  if (isZipFile(head)) return ZIP_LIMITS.nested.zipBytes
   const first = head.find((byte) => !LEADING_BYTES.includes(byte))
   return first === undefined || String.fromCharCode(first) === '{' ? MAX_HAND_IN_BYTES : 0
 }

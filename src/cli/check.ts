@@ -1,9 +1,9 @@
 import { DEFAULT_MODEL_CHECK_BOUNDS, type ModelCheckBounds } from '../engine/checker/modelCheckSpec.ts'
 import { formatWithSeparators } from '../engine/text/plural.ts'
+import { loadScenarioFromText } from '../library/loadScenario.ts'
+import { modelCheckScenario } from '../library/modelCheckScenario.ts'
 import type { CliOptionSpecs, CliOptionValues } from './arguments.ts'
 import { writeJsonLine } from './output.ts'
-import { loadScenarioFromText } from './portable/loadScenario.ts'
-import { modelCheckScenario } from './portable/modelCheckScenario.ts'
 import { CliProgressReporter } from './progress.ts'
 
 const BOUND_DESCRIPTIONS: Readonly<Record<keyof ModelCheckBounds, string>> = {

@@ -3,10 +3,10 @@ import type { Experiment, ParameterValues } from '../experiments/experiment.ts'
 import { describeAllowedValues, validateCliParameters } from '../experiments/parameterValues.ts'
 import { experimentNames, loadExperiment } from '../experiments/registry.ts'
 import { parameterValuesPerSweepRun, validateEveryRunOfSweep } from '../experiments/sweeps.ts'
+import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
 import type { CliOptionSpec, CliOptionSpecs, CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
-import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 /** The option that every experiment accepts in addition to its own parameters. */

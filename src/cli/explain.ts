@@ -1,6 +1,6 @@
+import { explainScenario } from '../library/explainScenario.ts'
+import { loadScenarioFromText } from '../library/loadScenario.ts'
 import { writeJsonLine } from './output.ts'
-import { explainScenario } from './portable/explainScenario.ts'
-import { loadScenarioFromText } from './portable/loadScenario.ts'
 
 /** `explain FILE`: prints the key steps and the conclusion of a run. */
 export async function runExplainCommand(source: string): Promise<number> {

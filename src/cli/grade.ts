@@ -1,15 +1,16 @@
 import { formatGradescopeResults } from '../assignments/feedback.ts'
 import { formatGradebookCsv } from '../assignments/gradebookCsv.ts'
+import type { ClassGrades } from '../assignments/grades.ts'
 import { createModelHandIn } from '../assignments/modelAnswers.ts'
-import { serializeHandIn } from '../assignments/parseHandIn.ts'
 import { findAssignmentProblems } from '../assignments/replayability.ts'
+import { serializeHandIn } from '../engine/lecture/handIn.ts'
+import { gradeClass, loadAssignmentFromText } from '../library/gradeClass.ts'
+import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
+import { loadStopScenario } from '../library/loadLecture.ts'
 import type { CliOptionSpecs, CliOptionValues } from './arguments.ts'
 import { readHandInFiles, resolveUserPath } from './handInFiles.ts'
 import { readLectureFile } from './lecture.ts'
 import { writeJsonLine, writeOutputFile, writeStdout } from './output.ts'
-import { gradeClass, loadAssignmentFromText } from './portable/gradeClass.ts'
-import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
-import { loadStopScenario } from './portable/loadLecture.ts'
 
 export const gradeCliOptions: CliOptionSpecs = {
   csv: { default: 'FILE', description: 'write the scores as a table for the gradebook' },
@@ -41,11 +42,23 @@ export async function runGradeCommand(
   }
   for (const { itemId = file, reason } of problems) console.error(`Warning: ${itemId}: ${reason}`)
   const { files, unreadable } = readHandInFiles(paths)
-  const { students, rejected } = await gradeClass(assignment, files)
-  const grades = { students, rejected: [...unreadable, ...rejected] }
+  const graded = await gradeClass(assignment, files)
+  const grades = { ...graded, rejected: [...unreadable, ...graded.rejected] }
+  // A student's text must not send control codes to the terminal.
+  for (const warning of listResultWarnings(grades)) console.error(`Warning: ${warning.replace(/\p{Cc}/gu, ' ')}`)
   if (csv !== undefined) writeOutputFile(resolveUserPath(csv), formatGradebookCsv(assignment, grades))
   if (gradescope !== undefined)
     writeOutputFile(resolveUserPath(gradescope), formatGradescopeResults(assignment, grades))
   await writeJsonLine(grades)
   return 0
+}
+
+function listResultWarnings({ students, replaced = [], warnings = [] }: ClassGrades): string[] {
+  return [
+    ...warnings,
+    ...replaced.map(({ file, replacedBy }) => `${file} was replaced by a later download: ${replacedBy.join(', ')}`),
+    ...students.flatMap(({ file, items }) =>
+      items.flatMap(({ id, undecided, reason }) => (undecided ? `${file}: ${id} is undecided. ${reason}` : [])),
+    ),
+  ]
 }

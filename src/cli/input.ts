@@ -1,36 +1,25 @@
 import { readFile, stat } from 'node:fs/promises'
 import { basename } from 'node:path'
 import { MAX_SCENARIO_CHARACTERS } from '../engine/scenario/parse.ts'
-import { decodeTextFile, decodeToUtf8 } from '../engine/text/decode.ts'
 import { formatDidYouMean } from '../engine/text/didYouMean.ts'
+import { InputError } from '../library/inputError.ts'
+import { listBuiltInScenarioNames } from '../library/packageFiles.ts'
+import { decodeText, NOT_UTF8_TEXT } from '../loading/decodeText.ts'
 import { resolveInputPath } from './installation.ts'
-import { InputError } from './portable/inputError.ts'
-import { listBuiltInScenarioNames } from './portable/packageFiles.ts'
 
 /**
- * Reads the text of a file, or of standard input for `-`, and detects its encoding. Notes about the encoding go to
- * standard error. Throws an InputError if the input cannot be read or has more than `max` bytes.
+ * Reads the text of a file, or of standard input for `-`. Throws an InputError if the input cannot be read or has more
+ * than `max` bytes.
  */
 export async function readInputText(file: string, max: number = MAX_SCENARIO_CHARACTERS): Promise<string> {
-  return requireDecoded(file, decodeTextFile(await readBytes(file, max))).text
+  return decodeText(await readInputBytes(file, max)) ?? rejectAsNotText(file)
 }
 
-/** Like `readInputText`, but returns the text as UTF-8 bytes. */
-export async function readInputAsUtf8(file: string, max: number): Promise<Uint8Array> {
-  return requireDecoded(file, decodeToUtf8(await readBytes(file, max))).bytes
+export function rejectAsNotText(file: string): never {
+  throw new InputError([{ path: file === '-' ? 'standard input' : file, text: NOT_UTF8_TEXT }])
 }
 
-type DecodeSuccess = { readonly ok: true; readonly note: string | undefined }
-type DecodeFailure = { readonly ok: false; readonly why: string }
-
-function requireDecoded<D extends DecodeSuccess | DecodeFailure>(file: string, decoded: D): Extract<D, DecodeSuccess> {
-  const path = file === '-' ? 'standard input' : file
-  if (!decoded.ok) throw new InputError([{ path, text: decoded.why }])
-  if (decoded.note !== undefined) console.error(`${path}: ${decoded.note}`)
-  return decoded as Extract<D, DecodeSuccess>
-}
-
-async function readBytes(file: string, max: number): Promise<Buffer<ArrayBuffer>> {
+export async function readInputBytes(file: string, max: number): Promise<Buffer<ArrayBuffer>> {
   if (file === '-') return readStandardInput(max)
   try {
     const path = resolveInputPath(file)

@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { isInstalledPackage, packageRootUrl, publicFolderUrl } from './portable/packageFiles.ts'
+import { isInstalledPackage, packageRootUrl, publicFolderUrl } from '../library/packageFiles.ts'
 
 export const builtWebAppFolder: string = fileURLToPath(new URL('dist/', packageRootUrl()))
 

@@ -1,10 +1,15 @@
-import { countNonOptionalLectureStops, type LectureDocument, listLectureScreens } from '../engine/lecture/lecture.ts'
+import {
+  countNonOptionalLectureStops,
+  hasFigure,
+  type LectureDocument,
+  listLectureScreens,
+} from '../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../engine/lecture/lectureSchema.ts'
+import { loadLectureFromText, loadStopScenario } from '../library/loadLecture.ts'
+import { printScenarioWarnings } from '../library/loadScenario.ts'
 import { checkLectureClaims } from '../page-models/checkLecture.ts'
 import { readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
-import { loadLectureFromText, loadStopScenario } from './portable/loadLecture.ts'
-import { printScenarioWarnings } from './portable/loadScenario.ts'
 
 /** A character takes at most 4 bytes in any encoding that the reader accepts. */
 const MAX_FILE_BYTES = 4 * LECTURE_LIMITS.characters
@@ -30,7 +35,7 @@ export async function runLectureCommand(file: string): Promise<number> {
 
 /** Warns about headlines that have no check. They can never fail, so the user might think that they were verified. */
 function warnOfUncheckedClaims({ sections }: LectureDocument): void {
-  const stopsWithResults = sections.flatMap(({ stops }) => stops).filter(({ scenario, page }) => scenario ?? page)
+  const stopsWithResults = sections.flatMap(({ stops }) => stops).filter(hasFigure)
   const count = stopsWithResults.flatMap(({ beats }) => beats).filter(({ check }) => check.length === 0).length
   if (count > 0) console.error(`Warning: key steps without a check: ${count}. Their claims were not checked.`)
 }

@@ -1,10 +1,10 @@
 import { parseHistoryValue } from '../engine/linearizability/historyOperation.ts'
 import { HISTORY_LIMITS } from '../engine/linearizability/readHistory.ts'
 import { formatWithSeparators } from '../engine/text/plural.ts'
+import { parseHistoryAndCheckLinearizability } from '../library/checkHistoryText.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
 import { writeRawJsonLine } from './output.ts'
-import { parseHistoryAndCheckLinearizability } from './portable/checkHistoryText.ts'
 import { CliProgressReporter } from './progress.ts'
 
 export const linearizabilityCliOptions = {

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto'
 import { createExpectedGotError } from '../engine/scenario/createExpectedGotError.ts'
+import { InputError } from '../library/inputError.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { builtWebAppFolder } from './installation.ts'
 import { writeStdout } from './output.ts'
-import { InputError } from './portable/inputError.ts'
 import { FIRST_PAGE, formatServerMessage, openInBrowser, serveUntilInterrupted } from './server/localServer.ts'
-import { createStaticFileHandler, listServedFiles, type RequestHandler } from './server/staticFiles.ts'
+import { createStaticFileHandler, type RequestHandler, requireFolder } from './server/staticFiles.ts'
 
 /** The server is reachable only from this machine. */
 const HOST = '127.0.0.1'
@@ -32,7 +32,7 @@ export async function runServeAppCommand(options: CliOptionValues): Promise<numb
 
 /** Throws an InputError if there is no built app to serve. */
 export function checkAppIsBuilt(): void {
-  listServedFiles(builtWebAppFolder)
+  requireFolder(builtWebAppFolder)
 }
 
 /**
@@ -42,7 +42,7 @@ export function checkAppIsBuilt(): void {
 export async function serveAppWithScenario(lab: string, scenarioText: string): Promise<void> {
   const name = `recorded-${randomBytes(8).toString('hex')}`
   const handleFileRequest = createStaticFileHandler(builtWebAppFolder)
-  const handleRequest: RequestHandler = async (request, response) => {
+  const handleRequest: RequestHandler = (request, response) => {
     if (request.url !== `/scenarios/${name}.json`) return handleFileRequest(request, response)
     response.writeHead(200, { 'Content-Type': 'application/json', 'Cache-Control': 'no-store' }).end(scenarioText)
   }

@@ -1,8 +1,10 @@
 import type { ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 import { idsOfItems, isEmptyRecord } from '../engine/text/collections.ts'
 import { formatDidYouMean } from '../engine/text/didYouMean.ts'
+import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
 import { QUIZ_FORMATS, type QuizFormatName } from '../problems/export/quizFormats.ts'
 import {
+  chooseSecretSeed,
   generateProblemVariants,
   MAX_PROBLEM_EXPORT_SEED,
   maxVariantsPerProblemType,
@@ -13,13 +15,15 @@ import {
 import { PROBLEM_TYPES } from '../problems/problemTypes.ts'
 import { type CliOptionSpec, type CliOptionValues, parseIntegerOption } from './arguments.ts'
 import { writeJsonLine, writeOutputFile, writeStdout } from './output.ts'
-import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 const ALL_TYPES = 'all'
 
 export const problemCliOptions = {
-  seed: { default: '1', description: `seed of the first problem, from 0 to ${MAX_PROBLEM_EXPORT_SEED}` },
+  seed: {
+    default: '1',
+    description: `seed of the first problem, from 0 to ${MAX_PROBLEM_EXPORT_SEED}; moodle and qti use a random seed by default`,
+  },
   count: {
     default: '1',
     description: `number of different problems of each type: at most ${maxVariantsPerProblemType(1)}, or ${maxVariantsPerProblemType(PROBLEM_TYPES.length)} with the type all`,
@@ -80,7 +84,11 @@ export function parseProblemRequest(typeId: string, options: CliOptionValues, is
   }
   checkName('TYPE', typeId, [...idsOfItems(PROBLEM_TYPES), ALL_TYPES])
   const types = PROBLEM_TYPES.filter(({ id }) => typeId === ALL_TYPES || id === typeId)
-  const firstSeed = parseIntegerOption('seed', given('seed'), 0, MAX_PROBLEM_EXPORT_SEED, errors)
+  // Students could guess a fixed seed, and look up the answers of a graded quiz.
+  const needsSecretSeed = options.seed === undefined && ['moodle', 'qti'].includes(given('format'))
+  const firstSeed = needsSecretSeed
+    ? chooseSecretSeed()
+    : parseIntegerOption('seed', given('seed'), 0, MAX_PROBLEM_EXPORT_SEED, errors)
   const count = parseIntegerOption(
     'count',
     given('count'),

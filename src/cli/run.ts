@@ -1,11 +1,12 @@
 import { simulate } from '../engine/run/simulation.ts'
 import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
+import { loadScenarioFromText } from '../library/loadScenario.ts'
+import { warnOfSkippedActions } from '../library/skippedActionWarnings.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { printRunResult } from './output.ts'
-import { loadScenarioFromText, printUserCodeWarnings } from './portable/loadScenario.ts'
 import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
-import { warnOfSkippedActions } from './skippedActionWarnings.ts'
+import { printRunWarnings } from './runWarnings.ts'
 
 /** `run FILE`: runs a scenario to its end at full speed and prints its result. */
 export async function runScenarioCommand(source: string, options: ViolationTrackingOptions): Promise<number> {
@@ -21,6 +22,6 @@ export async function runScenarioCommand(source: string, options: ViolationTrack
   })
   progress.end()
   warnOfUnreachedKeySteps(scenario, result.steps)
-  printUserCodeWarnings(scenario)
+  printRunWarnings(scenario, result)
   return printRunResult(result)
 }

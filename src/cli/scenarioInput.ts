@@ -1,10 +1,10 @@
 import { basename } from 'node:path'
 import { UserCodeError } from '../engine/scenario/userCodeError.ts'
+import { InputError } from '../library/inputError.ts'
+import { isProtocolSource, rejectProtocolOnlyOptions, wrapProtocolInScenarioJson } from '../library/protocolScenario.ts'
 import type { ProtocolOptions } from '../libraryTypes.ts'
 import type { CliOptionValues } from './arguments.ts'
 import { readInputText } from './input.ts'
-import { InputError } from './portable/inputError.ts'
-import { isProtocolSource, rejectProtocolOnlyOptions, wrapProtocolInScenarioJson } from './portable/protocolScenario.ts'
 
 /**
  * Reads a scenario file or a protocol file, and runs a verb (a subcommand) on the scenario's JSON. The options for

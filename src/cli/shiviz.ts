@@ -1,8 +1,8 @@
+import { InputError } from '../library/inputError.ts'
+import { loadScenarioFromText } from '../library/loadScenario.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
 import { createShivizLog } from '../narration/shivizLog.ts'
 import { writeStdout } from './output.ts'
-import { InputError } from './portable/inputError.ts'
-import { loadScenarioFromText } from './portable/loadScenario.ts'
 
 /** `shiviz FILE`: prints the events of a run as a log file for the tool ShiViz. */
 export async function runShivizCommand(source: string): Promise<number> {

@@ -1,12 +1,13 @@
 import { StepStream } from '../engine/record/stepStream.ts'
 import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
+import { loadScenarioFromText } from '../library/loadScenario.ts'
+import { warnOfSkippedActions } from '../library/skippedActionWarnings.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
+import { createTraceStepFormatter } from '../narration/traceStep.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { JsonLineWriter, printRunResult } from './output.ts'
-import { loadScenarioFromText, printUserCodeWarnings } from './portable/loadScenario.ts'
 import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
-import { warnOfSkippedActions } from './skippedActionWarnings.ts'
-import { createTraceStepFormatter } from './traceStep.ts'
+import { printRunWarnings } from './runWarnings.ts'
 
 /**
  * `trace FILE`: prints one line per step while the scenario runs, and then the result that `run` prints. Ctrl+C stops
@@ -45,7 +46,7 @@ export async function runTraceCommand(
     progress.end()
     warnOfSkippedActions(stream.skippedActions())
     warnOfUnreachedKeySteps(scenario, result.steps)
-    printUserCodeWarnings(scenario)
+    printRunWarnings(scenario, result)
     return printRunResult(result)
   }
   // Raise the signal again, so that the parent process can see why this process ended.

@@ -1,22 +1,24 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs'
 import { countInputSplits } from '../engine/input/inputSplits.ts'
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
-import { FILE_TYPE_SAMPLE_BYTES, findStartOfUtf8Text } from '../engine/text/decode.ts'
+import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
+import { decodeText, findStartOfUtf8Lines, TEXT_SAMPLE_BYTES } from '../loading/decodeText.ts'
 import type { MapReduceConfig, Partitioner } from '../protocols/mapreduce/config.ts'
-import type { TextSource } from '../protocols/mapreduce/data/parallelWordCount.ts'
+import { TEXT_CHUNK_BYTES, type TextSource } from '../protocols/mapreduce/data/parallelWordCount.ts'
 import type { CliOptionSpec, CliOptionValues } from './arguments.ts'
 import { parseIntegerOption } from './arguments.ts'
-import { inputTooLargeError, readInputAsUtf8 } from './input.ts'
+import { inputTooLargeError, readInputBytes, rejectAsNotText } from './input.ts'
 import { resolveInputPath } from './installation.ts'
 import { writeJsonLine } from './output.ts'
 import { countWordsInParallel } from './parallelWordCount.ts'
-import { InputError, throwIfInputIsInvalid } from './portable/inputError.ts'
 import { CliProgressReporter } from './progress.ts'
 
 /** The maximum file size. It keeps the count of any word within 32 bits. */
 const MAX_BYTES = 4_000_000_000
-/** The maximum size of a text that must be held in memory: standard input, or a file that is not UTF-8. */
+/** The maximum size of a text that must be held in memory: standard input, or a file in UTF-16. */
 const MAX_IN_MEMORY_BYTES = 512_000_000
+/** A text up to this size is validated by decoding it. The counting threads validate a larger text. */
+const MAX_DECODED_BYTES = 2 * TEXT_CHUNK_BYTES
 const LIMITS = { reducers: 1000, top: 1_000_000, split: 512_000_000, partitions: 1_000_000 } as const
 /** The default size of an input split: 64 MB, the block size in the GFS paper (SOSP 2003, section 2.5). */
 const BLOCK_BYTES = 64 * 2 ** 20
@@ -57,8 +59,7 @@ interface WordCountReport {
 export async function runWordcountCommand(file: string, options: CliOptionValues): Promise<number> {
   const job = parseJobOptions(options)
   const startedAt = performance.now()
-  const count =
-    (await countFile(file, job)) ?? (await countInMemory(await readInputAsUtf8(file, MAX_IN_MEMORY_BYTES), job))
+  const count = (await countFile(file, job)) ?? (await countInMemory(file, job))
   const seconds = (performance.now() - startedAt) / 1000
   const MB_per_s = Number((count.bytes / 1e6 / seconds).toFixed(1))
   const { reducers } = job
@@ -70,16 +71,16 @@ export async function runWordcountCommand(file: string, options: CliOptionValues
 async function countFile(name: string, job: Job): Promise<WordCountReport | undefined> {
   const path = resolveInputPath(name)
   const found = name === '-' ? undefined : statSync(path, { throwIfNoEntry: false })
-  if (found === undefined || !found.isFile() || found.size <= FILE_TYPE_SAMPLE_BYTES) return undefined
+  if (found === undefined || !found.isFile() || found.size <= MAX_DECODED_BYTES) return undefined
   if (found.size > MAX_BYTES) throw inputTooLargeError(name, found.size, MAX_BYTES)
   const file = openSync(path, 'r')
   try {
-    const head = new Uint8Array(FILE_TYPE_SAMPLE_BYTES)
+    const head = new Uint8Array(TEXT_SAMPLE_BYTES)
     readFully(file, head, 0)
-    const start = findStartOfUtf8Text(head)
+    const start = findStartOfUtf8Lines(head)
     if (start === undefined) return undefined
     const read = (target: Uint8Array, offset: number) => readFully(file, target, start + offset)
-    return await countSource({ size: found.size - start, isText: false, read }, job)
+    return await countSource(name, { size: found.size - start, isText: false, read }, job)
   } finally {
     closeSync(file)
   }
@@ -96,15 +97,20 @@ function readFully(file: number, target: Uint8Array, position: number): void {
   }
 }
 
-async function countInMemory(data: Uint8Array, job: Job): Promise<WordCountReport> {
+async function countInMemory(name: string, job: Job): Promise<WordCountReport> {
+  const bytes = await readInputBytes(name, MAX_IN_MEMORY_BYTES)
+  const start = bytes.length > MAX_DECODED_BYTES ? findStartOfUtf8Lines(bytes) : undefined
+  const isText = start === undefined
+  const data = isText ? Buffer.from(decodeText(bytes) ?? rejectAsNotText(name)) : bytes.subarray(start)
   const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
-  return (await countSource({ size: data.length, isText: true, read }, job)) as WordCountReport
+  return countSource(name, { size: data.length, isText, read }, job)
 }
 
 async function countSource(
+  name: string,
   source: TextSource,
   { reducers, top, splitBytes, words }: Job,
-): Promise<WordCountReport | undefined> {
+): Promise<WordCountReport> {
   const splits = countInputSplits(source.size, splitBytes)
   if (splits * reducers > LIMITS.partitions) {
     throw new InputError([
@@ -116,7 +122,7 @@ async function countSource(
     progress.reportFraction(share),
   )
   progress.end()
-  if (table === undefined) return undefined
+  if (table === undefined) rejectAsNotText(name)
   return { bytes: source.size, splits, top: table.top(top), counters: table.counters(splits, reducers) }
 }
 

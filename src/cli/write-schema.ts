@@ -1,5 +1,5 @@
 import { writeFile } from 'node:fs/promises'
-import { lectureJsonSchema, scenarioJsonSchema } from './jsonSchema.ts'
+import { lectureJsonSchema, scenarioJsonSchema } from '../loading/jsonSchema.ts'
 
 // `npm run schema` runs this script. It generates the JSON Schema files that scenario and lecture files refer to in
 // their "$schema" field.

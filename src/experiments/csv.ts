@@ -1,10 +1,5 @@
-import type {
-  ExperimentResult,
-  ParameterSweep,
-  ParameterValue,
-  ParameterValues,
-  ReferenceSeries,
-} from './experiment.ts'
+import { formatCsv } from '../engine/text/csv.ts'
+import type { ExperimentResult, ParameterSweep, ParameterValues, ReferenceSeries } from './experiment.ts'
 
 /** One row of an exported CSV file. It holds a single measurement: one summary metric, or one point of a curve. */
 interface Row {
@@ -55,15 +50,10 @@ function formatTable(experiment: string, parameters: readonly string[], rows: re
     kind,
     name,
     source,
-    x,
-    y,
+    finiteOrEmpty(x),
+    finiteOrEmpty(y),
   ])
-  return [head, ...lines].map((cells) => `${cells.map(formatCell).join(',')}\r\n`).join('')
+  return formatCsv([head, ...lines])
 }
 
-/** Strings are quoted and numbers are not. A missing or non-finite value gives an empty cell. */
-function formatCell(value: ParameterValue | undefined): string {
-  if (value === undefined) return ''
-  if (typeof value === 'string') return `"${value.replaceAll('"', '""')}"`
-  return typeof value === 'number' && !Number.isFinite(value) ? '' : String(value)
-}
+const finiteOrEmpty = (value: number | undefined) => (Number.isFinite(value) ? value : undefined)

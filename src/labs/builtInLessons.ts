@@ -1,4 +1,4 @@
-import type { ScenarioAction } from '../engine/scenario/scenario.ts'
+import type { UnvalidatedAction } from '../engine/scenario/scenario.ts'
 import { keyStepsOfRun } from '../store/player/keySteps.ts'
 import { jumpToStep } from '../store/player/player.ts'
 import { getRunOfMainSession, mainSession } from '../store/session/session.ts'
@@ -28,7 +28,7 @@ export function attachButtonHandlersToLessons(
  * Moves to a key step, and performs the action there. `at` names the key step, for example "becomeLeader(master 2)".
  * Does nothing if the run has no such key step.
  */
-export function goToKeyStepAndPerformAction(at: string, action: ScenarioAction): void {
+export function goToKeyStepAndPerformAction(at: string, action: UnvalidatedAction): void {
   const opened = getRunOfMainSession()
   const found = opened && keyStepsOfRun(opened).find(({ definition }) => definition.at === at)
   if (found === undefined) return

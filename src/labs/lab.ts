@@ -1,6 +1,6 @@
 import type { ComponentType, ReactNode } from 'react'
 import type { Frame } from '../engine/record/frame.ts'
-import type { Scenario } from '../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { LabQuizQuestionLoader } from '../features/predict/question.ts'
 import type { LabContentForWhyPanel } from '../features/why/labExplanations.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
@@ -17,8 +17,8 @@ export interface TaskCodeEditorProps {
   readonly functions: readonly string[]
   /** The stored text of the editor, by function name. It outlasts a change of the run. */
   readonly typedCode?: Readonly<Record<string, string>> | undefined
-  /** If set, the caller stores the text and passes it back as `typedCode`. */
-  readonly onType?: ((code: Readonly<Record<string, string>>) => void) | undefined
+  /** If set, the caller stores the text of the changed function and passes it back in `typedCode`. */
+  readonly onType?: ((name: string, code: string) => void) | undefined
 }
 
 /** A menu entry for a file in `public/scenarios`. All fields except `name` and `group` are copied from that file. */
@@ -77,8 +77,8 @@ export interface LabPageEntry {
    * with a message for the user if the file is unreadable.
    */
   readonly urlStateForFile?: (file: File, isHere: boolean) => Promise<string | undefined>
-  /** Returns the URL state that shows the user's text on this page, or undefined if the page cannot show the text. */
-  readonly urlStateForText?: (name: string, text: string) => Promise<string | undefined>
+  /** Returns the URL state that shows the user's history of reads and writes on this page. */
+  readonly urlStateForHistory?: (name: string, text: string) => Promise<string>
 }
 
 /**
@@ -88,7 +88,7 @@ export interface LabPageEntry {
 export interface Lab {
   readonly id: string
   readonly title: string
-  /** The built-in scenario that opens with the lab. */
+  /** The built-in scenario that opens with the lab. Before you change it, see `FIRST_SCENARIOS_IN_EMBEDS`. */
   readonly firstScenario: string
   /** Loads the lists of the lab's scenarios and pages. */
   loadContents(): Promise<LabContents>
@@ -108,11 +108,6 @@ export interface LabContents {
   readonly pages: readonly LabPageEntry[]
   /** The file in `public/scenarios` that is the template for a user's new scenario. */
   readonly blankScenario: string
-  /**
-   * The scenario that an embedded page shows if its URL names only the lab. The default is `firstScenario`. When you
-   * change `firstScenario`, put the old value here, so that existing embeds do not change.
-   */
-  readonly firstInEmbed?: string
   /**
    * Whether a text file that is dropped on the page opens in this lab. If so, the lab's views must define
    * `createTextScenario`.
@@ -156,7 +151,7 @@ export interface FallbackScenarioForCodeError {
 }
 
 /** The components and settings that a lab provides for showing a run. */
-export interface LabViews<State = unknown, Config = unknown>
+export interface LabViews<State = unknown, Config = unknown, Action extends ScenarioAction = ScenarioAction>
   extends LabContentForWhyPanel<State, Config>,
     LabQuizQuestionLoader<Config>,
     TimelineLaneProvider<State, Config> {
@@ -177,21 +172,21 @@ export interface LabViews<State = unknown, Config = unknown>
   }
   /** The one or two parameters that the lesson invites users to change. They appear first in the Settings menu. */
   readonly QuickSettings?: ComponentType
-  readonly lessons?: LabLessons<LoadedRun<State, Config>>
+  readonly lessons?: LabLessons<LoadedRun<State, Config, Action>>
 
   /** Edits the functions that a lecture's task names in `functions`. */
   readonly TaskCodeEditor?: ComponentType<TaskCodeEditorProps>
   /** Further controls in the panel of a lecture's task. */
-  readonly TaskControls?: ComponentType<{ readonly opened: LoadedRun<State, Config> }>
+  readonly TaskControls?: ComponentType<{ readonly opened: LoadedRun<State, Config, Action> }>
   readonly tryIt?: TryItTabOptions
   /**
    * Returns a button that fixes a stuck run by changing the scenario's settings. If it returns one, this button is
    * shown instead of the fix that the protocol suggests.
    */
-  readonly remedy?: (opened: LoadedRun<State, Config>) => StuckRunRepairButton | undefined
+  readonly remedy?: (opened: LoadedRun<State, Config, Action>) => StuckRunRepairButton | undefined
   /** A screen that replaces the stage, the sidebar and the timeline at step 0 of some runs. */
   readonly intro?: {
-    isFor(opened: LoadedRun<State, Config>): boolean
+    isFor(opened: LoadedRun<State, Config, Action>): boolean
     readonly Screen: ComponentType<{ readonly topicLine: ReactNode }>
   }
   /** A code editor beside the figure. Presenter mode hides the editor and its button. */
@@ -210,7 +205,7 @@ export interface LabViews<State = unknown, Config = unknown>
    */
   readonly refusedCode?: {
     readonly path: string
-    prepare(refused: Scenario<Config>): Promise<FallbackScenarioForCodeError | undefined>
+    prepare(refused: Scenario<Config, Action>): Promise<FallbackScenarioForCodeError | undefined>
   }
   /**
    * Returns a short explanation of why a property is violated, which appears below the narration. Define it if the
@@ -225,13 +220,18 @@ export interface LabViews<State = unknown, Config = unknown>
   /** Draws the plain parts of a sentence. By default, only glossary terms are marked. */
   readonly SentenceText?: ComponentType<{ text: string }>
   /** The panes of the side panel. All except Code and Invariants are tabs of the State panel. */
-  readonly panes: readonly SidebarPane<Config>[]
+  readonly panes: readonly SidebarPane<Config, Action>[]
   /**
    * Creates a scenario that uses the user's text as its input.
    * @param current the open scenario, if it belongs to this lab. Everything except its input is kept.
    * @param isBuiltIn whether `current` is an unedited built-in scenario.
    */
-  createTextScenario?(name: string, text: string, current: Scenario<Config> | undefined, isBuiltIn: boolean): Scenario
+  createTextScenario?(
+    name: string,
+    text: string,
+    current: Scenario<Config, Action> | undefined,
+    isBuiltIn: boolean,
+  ): Scenario
   /** The legend entries for the shapes that only this lab draws. The help dialog shows them. */
   readonly legend: readonly LegendEntry[]
   /** Extra commands for the command palette, in display order. */
@@ -242,7 +242,9 @@ export interface LabViews<State = unknown, Config = unknown>
  * Type-checks a lab's views with the lab's own `State` and `Config`, and then erases these types so that the page can
  * treat all labs alike. The cast is safe, because the page gives the views only runs of their own lab.
  */
-export const defineLabViews = <State, Config>(views: LabViews<State, Config>) => views as LabViews
+export const defineLabViews = <State, Config, Action extends ScenarioAction = ScenarioAction>(
+  views: LabViews<State, Config, Action>,
+) => views as LabViews
 
 /** A shape in the figure and its meaning. */
 export interface LegendEntry {

@@ -1,4 +1,4 @@
-import type { Scenario } from '../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import { editScenarioConfig } from '../store/session/editConfig.ts'
 import { editScenario } from '../store/session/editScenario.ts'
 
@@ -6,9 +6,9 @@ import { editScenario } from '../store/session/editScenario.ts'
 export const LAST_STEP_CURSOR = Number.MAX_SAFE_INTEGER
 
 /** Runs the changed scenario and shows its last step. `setting` names the change in error messages and in Undo. */
-export function editScenarioAndShowLastStep<Config>(
+export function editScenarioAndShowLastStep<Config, Action extends ScenarioAction = ScenarioAction>(
   setting: string,
-  change: (scenario: Scenario<Config>) => Scenario,
+  change: (scenario: Scenario<Config, Action>) => Scenario,
 ): void {
   editScenario(setting, change, LAST_STEP_CURSOR)
 }

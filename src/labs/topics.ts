@@ -9,9 +9,6 @@ export const TOPICS_IN_STUDY_ORDER = CORE_TOPICS.toSorted((a, b) => Number(b.id 
 
 export const findTopicOfChapter = (id: string) => CORE_TOPICS.find(({ chapter }) => chapter?.id === id)
 
-export const findTopicOfNextChapter = (id: string): CourseTopic | undefined =>
-  TOPICS_IN_STUDY_ORDER[TOPICS_IN_STUDY_ORDER.findIndex(({ chapter }) => chapter?.id === id) + 1]
-
 export const formatTopicPath = ({ id }: Pick<CourseTopic, 'id'>): string => `/topics/${id}`
 
 /** Returns the names of a topic's scenarios and the IDs of its pages, in the order of the topic's page. */

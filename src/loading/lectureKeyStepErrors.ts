@@ -1,6 +1,8 @@
 import type { AssignmentSettings } from '../engine/lecture/lecture.ts'
+import { isItemKind, isQuestionKind, type ScreenKind } from '../engine/lecture/lectureKeyStep.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
+import { findScreenKind } from './screenKinds.ts'
 
 type FileStop = LectureFile['sections'][number]['stops'][number]
 
@@ -12,14 +14,17 @@ export function findKeyStepErrors(
 ) {
   const isStudentCopy = assignment?.student_copy === true
   const hasFigure = scenario !== undefined || page !== undefined
-  return beats.flatMap(({ id, points, at, check, body, choices, answer, task }, i): ValidationError[] => {
+  return beats.flatMap((keyStep, i): ValidationError[] => {
+    const { id, points, at, check, body, choices, answer, task } = keyStep
     const path = `${stopPath}.beats[${i}]`
     if (hasFigure && at === undefined) return [createExpectedGotError(`${path}.at`, 'a text', at)]
     const { actions, config, at: solvedPage } = task?.solution ?? {}
     const unexplained = isStudentCopy ? -1 : (choices ?? []).findIndex(({ explanation }) => explanation === undefined)
     if (unexplained >= 0)
       return [createExpectedGotError(`${path}.choices[${unexplained}].explanation`, 'a text', undefined)]
-    const isItem = choices || task || (practice && assignment)
+    const isItem = practice
+      ? assignment || choices || task
+      : isItemKind(findScreenKind(keyStep, {}), assignment !== undefined)
     const rules: readonly (readonly [isBroken: unknown, field: string, text: string])[] = [
       [id && !isItem, 'id', 'only a question or a task has an ID'],
       [points !== undefined && !isItem, 'points', 'only a question, a task or an assignment’s problem has points'],
@@ -61,28 +66,32 @@ export function findKeyStepErrors(
 
 interface StopWithQuestions {
   readonly optional?: boolean
-  readonly beats?: readonly { readonly answer?: boolean; readonly choices?: unknown }[] | undefined
+  readonly beats: readonly { readonly kind: ScreenKind }[]
 }
 
 /** Whether a key step follows a question and any other answers. Optional stops may lie between, as they are skipped. */
 export function isKeyStepAfterQuestion(stops: readonly StopWithQuestions[], stop: number, keyStep: number): boolean {
   const earlier = stops.slice(0, stop)
-  const inStop = stops[stop]?.beats?.slice(0, keyStep) ?? []
+  const inStop = stops[stop]?.beats.slice(0, keyStep) ?? []
   return [earlier, earlier.filter(({ optional }) => !optional)].some((shown) => {
-    const screens = [...shown.flatMap(({ beats = [] }) => beats), ...inStop]
-    return screens.findLast(({ answer }) => !answer)?.choices !== undefined
+    const screens = [...shown.flatMap(({ beats }) => beats), ...inStop]
+    return isQuestionKind(screens.findLast(({ kind }) => kind !== 'answer')?.kind)
   })
 }
 
 export function findAnswersWithoutQuestion({ sections }: Pick<LectureFile, 'sections'>): ValidationError[] {
   const text = 'an answer must follow a question in the same section'
-  return sections.flatMap(({ stops }, i) =>
-    stops.flatMap(({ beats = [] }, j) =>
-      beats.flatMap(({ answer }, k) =>
-        answer && !isKeyStepAfterQuestion(stops, j, k)
+  return sections.flatMap((section, i) => {
+    const stops = section.stops.map(({ beats = [], ...stop }) => ({
+      ...stop,
+      beats: beats.map((keyStep) => ({ kind: findScreenKind(keyStep, stop) })),
+    }))
+    return stops.flatMap(({ beats }, j) =>
+      beats.flatMap(({ kind }, k) =>
+        kind === 'answer' && !isKeyStepAfterQuestion(stops, j, k)
           ? [{ path: `sections[${i}].stops[${j}].beats[${k}].answer`, text }]
           : [],
       ),
-    ),
-  )
+    )
+  })
 }

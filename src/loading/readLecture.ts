@@ -1,8 +1,7 @@
 import type { AssignmentSettings, LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import { type LectureStopWithOptionalId, listWrittenIds, withLectureIds } from '../engine/lecture/lectureIds.ts'
-import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
-import { parseLectureFile } from '../engine/lecture/parseLectureFile.ts'
+import { parseLectureJson, validateLectureDocument } from '../engine/lecture/parseLectureFile.ts'
 import {
   createExpectedGotError,
   type ValidationError,
@@ -12,10 +11,15 @@ import {
 import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
+import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
+import { upgradeLectureDocument } from '../upgrade/upgradeDocument.ts'
 import { upgradeLectureStop } from '../upgrade/upgradeFile.ts'
+import { decodeText } from './decodeText.ts'
+import { fillInSubjectsOfStop } from './fillInSubjects.ts'
 import { findAnswersWithoutQuestion, findKeyStepErrors } from './lectureKeyStepErrors.ts'
 import { readScenario } from './readScenario.ts'
 import { findScenarioWarnings } from './scenarioWarnings.ts'
+import { type WrittenKeyStep, withKinds } from './screenKinds.ts'
 
 /** The built-in scenarios and pages that a lecture can refer to. The app and the command line load them differently. */
 export interface ContentAvailableToLectures {
@@ -26,8 +30,7 @@ export interface ContentAvailableToLectures {
   readonly problemTypes: readonly string[]
   loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[] | undefined>
   /**
-   * Returns a scenario of the lecture, ready to run. If this function is omitted, key steps that were written for an
-   * earlier release are not converted.
+   * Returns a scenario of the lecture, ready to run. It is omitted for a built-in lecture, which needs no upgrade.
    */
   loadScenario?(scenario: string | Scenario): Promise<Scenario>
 }
@@ -39,7 +42,8 @@ export type LectureReadResult =
 type FileStop = LectureFile['sections'][number]['stops'][number]
 
 /** Reads a lecture from JSON text. Returns either the whole lecture or the validation errors with their paths. */
-export async function readLecture(text: string, catalog: ContentAvailableToLectures): Promise<LectureReadResult> {
+export async function readLecture(content: string, catalog: ContentAvailableToLectures): Promise<LectureReadResult> {
+  const text = decodeText(content)
   const parsed = parseLectureFile(text)
   if (!parsed.ok) return parsed
   const { $schema: _location, ...file } = parsed.file
@@ -58,17 +62,23 @@ export async function readLecture(text: string, catalog: ContentAvailableToLectu
     ...file,
     sections: file.sections.map((section, i) => ({ ...section, stops: read[i] as LectureStopWithOptionalId[] })),
   })
-  const sections = await Promise.all(
-    lecture.sections.map(async (section) => ({ ...section, stops: await upgradeStops(section.stops, catalog) })),
-  )
-  const warnings = sections.flatMap(({ stops }, i) =>
-    stops.flatMap(({ scenario }, j) =>
-      typeof scenario === 'object'
-        ? inScenarioOfStop(`sections[${i}].stops[${j}]`, findScenarioWarnings(scenario))
-        : [],
+  const finished = await Promise.all(
+    lecture.sections.map(({ stops }, i) =>
+      Promise.all(stops.map((stop, j) => finishStop(stop, `sections[${i}].stops[${j}]`, catalog))),
     ),
   )
+  const sections = lecture.sections.map((section, i) => ({
+    ...section,
+    stops: (finished[i] ?? []).map(({ stop }) => fillInSubjectsOfStop(stop)),
+  }))
+  const warnings = finished.flat().flatMap(({ warnings }) => warnings)
   return { ok: true, lecture: { ...lecture, sections }, warnings: [...duplicateFieldWarnings(text), ...warnings] }
+}
+
+/** Checks the size, the syntax and the schema of a lecture file, but not the scenarios in it. */
+export function parseLectureFile(text: string): ReturnType<typeof validateLectureDocument> {
+  const json = parseLectureJson(text)
+  return json.ok ? validateLectureDocument(upgradeLectureDocument(json.document)) : { ok: false, errors: [json.error] }
 }
 
 function findRepeatedIds({ sections }: LectureFile): ValidationError[] {
@@ -81,11 +91,22 @@ function findRepeatedIds({ sections }: LectureFile): ValidationError[] {
 }
 
 /**
- * Converts the stops (the lecture's examples) from earlier releases. If a stop's scenario cannot be loaded, the stop
- * stays unchanged, and the error is reported when the stop is shown or checked.
+ * Upgrades a valid stop and finds its warnings. If the upgrade fails, the stop stays as written and gets a warning, so
+ * that one scenario does not keep the whole lecture from opening.
  */
-const upgradeStops = (stops: readonly LectureStop[], { loadScenario }: ContentAvailableToLectures) =>
-  loadScenario ? Promise.all(stops.map((stop) => upgradeLectureStop(stop, loadScenario).catch(() => stop))) : stops
+async function finishStop(
+  stop: LectureStop,
+  path: string,
+  { loadScenario }: ContentAvailableToLectures,
+): Promise<{ stop: LectureStop; warnings: ScenarioLintWarning[] }> {
+  const warnings = typeof stop.scenario === 'object' ? inScenarioOfStop(path, findScenarioWarnings(stop.scenario)) : []
+  try {
+    return { stop: loadScenario ? await upgradeLectureStop(stop, loadScenario) : stop, warnings }
+  } catch (error) {
+    const text = `this stop may be from an earlier version, and could not be converted: ${thrownErrorMessage(error)}`
+    return { stop, warnings: [...warnings, { code: 'upgradeFailed', path, text }] }
+  }
+}
 
 async function readStop(
   stop: FileStop,
@@ -93,17 +114,17 @@ async function readStop(
   catalog: ContentAvailableToLectures,
   assignment: AssignmentSettings | undefined,
 ): Promise<LectureStopWithOptionalId | ValidationError[]> {
-  const { scenario, beats: written, ...rest } = stop
+  const { scenario, beats, ...rest } = stop
   const { page, text, practice } = rest
   if ([scenario, page, text, practice].filter((source) => source !== undefined).length !== 1) {
     return [{ path, text: 'expected exactly one of the fields "scenario", "page", "text" and "practice"' }]
   }
   const errors = findKeyStepErrors(stop, path, assignment)
   if (errors.length > 0) return errors
-  const beats = written?.map((keyStep) => ({ ...keyStep, at: keyStep.at ?? '' }))
-  const withKeySteps = (source: Pick<LectureStop, 'scenario'>, keySteps: readonly LectureKeyStep[] | undefined) =>
+
+  const withKeySteps = (source: { scenario?: string | Scenario }, keySteps: readonly WrittenKeyStep[] | undefined) =>
     keySteps?.length
-      ? { ...rest, ...source, beats: keySteps }
+      ? withKinds({ ...rest, ...source, beats: keySteps })
       : [createExpectedGotError(`${path}.beats`, 'at least one key step', beats)]
   if (text) return withKeySteps({}, beats)
   if (practice !== undefined) {
@@ -125,7 +146,7 @@ async function readStop(
   return inScenarioOfStop(path, read.errors)
 }
 
-const DEFAULT_PRACTICE_SCREEN: LectureKeyStep = { at: '', claim: 'Now solve a problem on your own.', check: [] }
+const DEFAULT_PRACTICE_SCREEN: ScenarioKeyStep = { at: '', claim: 'Now solve a problem on your own.', check: [] }
 
 const inScenarioOfStop = <Item extends { readonly path: string }>(stopPath: string, items: readonly Item[]): Item[] =>
   items.map((item) => ({ ...item, path: [`${stopPath}.scenario`, item.path].filter(Boolean).join('.') }))

@@ -15,10 +15,8 @@ export function countRemainingChallengeMoves(
   return left.reduce((sum, times) => sum + times, 0)
 }
 
-export const normalizeVerb = (verb: string) => (verb === 'fail' ? 'crash' : verb)
-
 function matchesAllowance({ do: verb, nodes }: AllowedChallengeAction, action: ScenarioAction): boolean {
-  if (normalizeVerb(verb) !== normalizeVerb(action.do)) return false
+  if (verb !== action.do) return false
   return nodes === undefined || (action.node !== undefined && nodes.includes(action.node))
 }
 
@@ -50,7 +48,7 @@ export function describeAllowedChallengeActions(allowed: readonly AllowedChallen
 function describeAllowance({ do: verb, times, nodes }: AllowedChallengeAction): string {
   const count = NUMBER_WORDS[times] ?? String(times)
 
-  const [text, thing, things] = MOVE_PHRASES[normalizeVerb(verb)] ?? [`${splitCamelCase(verb)} …`, 'time', 'times']
+  const [text, thing, things] = MOVE_PHRASES[verb] ?? [`${splitCamelCase(verb)} …`, 'time', 'times']
   if (nodes === undefined) return text.replace('…', `${count} ${times === 1 ? thing : things}`)
   return text.replace(
     '…',

@@ -4,6 +4,7 @@ import type { Address } from '../engine/kernel/role.ts'
 import type { World } from '../engine/kernel/world.ts'
 import type { StepExplanation, StepTimelineAnnotation } from '../engine/record/stepNote.ts'
 import type { FactNarrator, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
+import type { Scenario } from '../engine/scenario/scenario.ts'
 import { withUnnamedChanges } from './causes/causeSentences.ts'
 import { guardStory } from './story/guardStory.ts'
 import type { LabStory } from './story/labStory.ts'
@@ -49,16 +50,16 @@ export function createFactNarration<F extends Fact, Self extends Address = Addre
 }
 
 /** The text that a lab adds to its protocol. `stuck` and `userCodeFailure` replace those of `Protocol.progress`. */
-type LabNarration<S, M, T, C> = ProtocolNarration<S, M> &
-  Pick<NonNullable<LabProtocol<S, M, T, C>['progress']>, 'stuck' | 'userCodeFailure'> & {
+type LabNarration<S, M, T, C, Input extends Scenario> = ProtocolNarration<S, M> &
+  Pick<NonNullable<LabProtocol<S, M, T, C, Input>['progress']>, 'stuck' | 'userCodeFailure'> & {
     /** A story reads a `FinishedRun` with the lab's own types. */
     readonly story?: Omit<LabStory<never>, 'suggest'> & { suggest?(run: never): unknown }
   }
 
-export function withNarration<S, M, T, C>(
-  protocol: LabProtocol<S, M, T, C>,
-  { stuck, userCodeFailure, story, ...narration }: NoInfer<LabNarration<S, M, T, C>>,
-): LabProtocol<S, M, T, C> & { readonly story?: LabStory } {
+export function withNarration<S, M, T, C, Input extends Scenario>(
+  protocol: LabProtocol<S, M, T, C, Input>,
+  { stuck, userCodeFailure, story, ...narration }: NoInfer<LabNarration<S, M, T, C, Input>>,
+): LabProtocol<S, M, T, C, Input> & { readonly story?: LabStory } {
   // The cast is safe, because a story is given only runs of its own lab.
   const own = story as LabStory | undefined
   const completed: LabStory | undefined = own && {

@@ -1,6 +1,6 @@
 import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
-import type { LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, LectureTask } from '../engine/lecture/lectureKeyStep.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
@@ -51,8 +51,28 @@ export async function checkLectureClaims(
 }
 
 async function checkStop(stop: LectureStop, loadScenario: ScenarioLoader): Promise<(string | undefined)[]> {
-  if (stop.scenario !== undefined) return checkRun(await loadScenario(stop.scenario), stop.beats)
-  return stop.page === undefined ? [] : checkPage(stop)
+  switch (stop.kind) {
+    case 'run':
+      return checkRun(await loadScenario(stop.scenario), stop.beats)
+    case 'page':
+      return checkPage(stop.page, stop.beats)
+    case 'text':
+    case 'practice':
+      return []
+  }
+}
+
+/** Returns the task whose sample solution must be checked in addition to the screen's headline. */
+function findTaskToCheck(keyStep: LectureKeyStep): LectureTask | undefined {
+  switch (keyStep.kind) {
+    case 'task':
+      return keyStep.task
+    case 'plain':
+    case 'question':
+    case 'answer':
+    case 'problem':
+      return undefined
+  }
 }
 
 /** Returns, for each key step, the reason why its claim fails, or undefined if the claim holds. */
@@ -70,17 +90,19 @@ function checkRun(scenario: Scenario, keySteps: readonly LectureKeyStep[]): (str
     const step = steps[i]
     if (step === undefined) return `${JSON.stringify(keyStep.at)} does not occur in ${searched}`
     const failure = describeFailedChecks(keyStep, resultSnapshotOfFrame(protocol, recording.frame(step)))
-    return failure ?? (keyStep.task && checkTaskInRun(keyStep.task, scenario, step))
+    const task = findTaskToCheck(keyStep)
+    return failure ?? (task && checkTaskInRun(task, scenario, step))
   })
 }
 
-async function checkPage({ page = '', beats }: LectureStop): Promise<(string | undefined)[]> {
+async function checkPage(page: string, beats: readonly LectureKeyStep[]): Promise<(string | undefined)[]> {
   const computeResults = await PAGE_RESULTS_CALCULATOR_LOADERS[page]?.()
   if (computeResults === undefined) return beats.map(() => `there is no page ${JSON.stringify(page)}`)
   const reasons: (string | undefined)[] = []
   for (const keyStep of beats) {
     const failure = describeFailedChecks(keyStep, await computeResults(keyStep.at))
-    reasons.push(failure ?? (keyStep.task && (await checkTaskOnPage(keyStep.task, keyStep.at, computeResults))))
+    const task = findTaskToCheck(keyStep)
+    reasons.push(failure ?? (task && (await checkTaskOnPage(task, keyStep.at, computeResults))))
   }
   return reasons
 }

@@ -1,37 +1,73 @@
+import type { TaskKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 import { haveSameJsonText } from '../engine/text/canonical.ts'
+import { PAGE_URL_PARSER_LOADERS } from './pageUrlCodecs.ts'
 
-/** Reads the values of a URL state that a task has no control for, by their names in a sentence. */
-type FixedFieldsReader = (urlState: string) => Promise<Readonly<Record<string, unknown>>>
+/** Reads the values of a URL state that the task on this screen has no control for, by their names in a sentence. */
+type FixedFieldsReader = (urlState: string, screen: TaskKeyStep) => Promise<Readonly<Record<string, unknown>>>
 
-/** Only a page's components know which controls a task hides. A value that is not listed here is accepted. */
+/** The pages that hide controls during a task. Every other page has a control for each value of its URL state. */
 const FIXED_FIELDS_READERS: Readonly<Record<string, FixedFieldsReader>> = {
-  async 'chord/directory'(urlState) {
-    return { section: (await import('./chord/directory/directoryState.ts')).directoryPageUrlCodec.read(urlState).part }
+  async 'chord/directory'(urlState, { show = {} }) {
+    const { directoryPageUrlCodec, DIRECTORY_PAGE_EXAMPLE_KEY } = await import('./chord/directory/directoryState.ts')
+    const { generateExampleKeys } = await import('./chord/directory/keyPlacement.ts')
+    const { part, keys: placement } = directoryPageUrlCodec.read(urlState)
+    if (!show.load) return { section: part }
+    const { keys, seed, key } = placement
+    // The page replaces a selected key that it does not store.
+    const selected = generateExampleKeys(keys, seed).includes(key) ? key : DIRECTORY_PAGE_EXAMPLE_KEY
+    const isAlone = show.modulo === false || show.ring === false
+    return { section: part, 'number of keys': keys, seed, ...(isAlone && { 'selected key': selected }) }
   },
-  async 'mesos/design'(urlState) {
-    return { figure: (await import('./mesos/design/urlState.ts')).mesosDesignUrlCodec.read(urlState).figure }
+  async 'mesos/design'(urlState, { show = {} }) {
+    const { mesosDesignUrlCodec } = await import('./mesos/design/urlState.ts')
+    const { readFixedDesignValues } = await import('./mesos/design/figureControls.ts')
+    return readFixedDesignValues(mesosDesignUrlCodec.read(urlState), show)
   },
-  async 'mapreduce/exercise'(urlState) {
+  async 'mapreduce/exercise'(urlState, { at }) {
     const { wordCountExerciseUrlCodec } = await import('./mapreduce/word-count-exercise/wordCountExercise.ts')
-    return { 'handling of case and punctuation': wordCountExerciseUrlCodec.read(urlState).words }
+    const { words, partitioner } = wordCountExerciseUrlCodec.read(urlState)
+    // A task offers the other two partitioners, so a student can leave this one, but cannot choose it.
+    const isChosen = partitioner === 'text' && wordCountExerciseUrlCodec.read(at).partitioner !== 'text'
+    return { 'handling of case and punctuation': words, 'partitioner to “Hadoop Text hash”': isChosen }
   },
-  async 'mapreduce/hdfs-disks'(urlState) {
-    return { 'number of days': (await import('./hdfs/diskFailures.ts')).diskFailuresUrlCodec.read(urlState).days }
+  async 'mapreduce/hdfs-disks'(urlState, { at, task }) {
+    const { diskFailuresUrlCodec } = await import('./hdfs/diskFailures.ts')
+    const { days, run } = diskFailuresUrlCodec.read(urlState)
+    // The students' page hides these controls if a goal asks for the age at which the task starts.
+    const daysInGoal = task.goals?.flatMap(({ check }) => check).find(({ path }) => path === 'days')?.equals
+    return daysInGoal === diskFailuresUrlCodec.read(at).days ? { 'number of days': days, 'random run': run } : {}
+  },
+  async 'mapreduce/hdfs-standby'(urlState, { at, show = {} }) {
+    const { standbyUrlCodec } = await import('./hdfs/standby.ts')
+    const { log, reports, edit } = standbyUrlCodec.read(urlState)
+    return {
+      // Every control completes the last edit.
+      'progress of the last edit': edit === 'done' ? standbyUrlCodec.read(at).edit : edit,
+      ...(show.controls === false && { 'inputs of the standby': [log, reports] }),
+    }
   },
 }
 
 /**
- * Names a value that the URL state `at` changes, although the task has no control for it. A value that the sample
- * solution changes is always offered.
+ * Returns the reason why the controls of a task on a page cannot lead to the URL state `at`, or undefined if they can.
+ * A value that the sample solution changes is always offered.
  */
-export async function findChangedFixedPageField(
+export async function explainWhyPageStateIsNotOffered(
   page: string,
-  { start, solution = start, at }: { readonly start: string; readonly solution?: string; readonly at: string },
+  screen: TaskKeyStep,
+  at: string,
 ): Promise<string | undefined> {
+  const [start, solution] = [screen.at, screen.task.solution?.at ?? screen.at]
+  const parser = await PAGE_URL_PARSER_LOADERS[page]?.()
+  // The page would replace an invalid value with its default, which may happen to meet the goals.
+  const teachersErrors = [start, solution].flatMap((state) => parser?.parse(state).errors ?? [])
+  const error = parser?.parse(at).errors.find((one) => !teachersErrors.includes(one))
+  if (error) return `The answer has a value that this task does not offer. ${error}`
   const read = FIXED_FIELDS_READERS[page]
   if (read === undefined) return undefined
-  const [before, solved, after] = await Promise.all([read(start), read(solution), read(at)])
-  return Object.keys(before).find(
+  const [before, solved, after] = await Promise.all([read(start, screen), read(solution, screen), read(at, screen)])
+  const field = Object.keys(before).find(
     (name) => haveSameJsonText(before[name], solved[name]) && !haveSameJsonText(before[name], after[name]),
   )
+  return field && `The answer changes the ${field}, which this task does not offer.`
 }

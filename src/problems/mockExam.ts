@@ -38,6 +38,16 @@ export function planMockExam(offered: readonly ProblemType[], length: number, se
 export const formatMockExamPath = ({ seed, length, types }: MockExamPlan): string =>
   [MOCK_EXAM_PATH, seed, length, ...idsOfItems(types)].join('/')
 
+/** Returns the path of an exam's problem, or of its overview if there is no index. */
+export const formatExamPositionPath = (examPath: string, index: number | undefined): string =>
+  index === undefined ? examPath : `${examPath}/problem/${index + 1}`
+
+/** Separates the index of the open problem from the rest of an exam's link. */
+export function splitExamPosition(link: string): { planText: string; position: number | undefined } {
+  const [, planText = link, number] = /^(.*)\/problem\/(\d+)\/?$/.exec(link) ?? []
+  return { planText, position: number === undefined ? undefined : Number(number) - 1 }
+}
+
 /** Reads `SEED/LENGTH/TYPE/TYPE/…`, the end of an exam's link. */
 export function parseMockExamPlan(text: string, known: readonly ProblemType[]): ParsedInput<MockExamPlan> {
   const [, seed, lengthText, names] = /^(\d{1,15})\/(\d+)\/(.+?)\/?$/.exec(text) ?? []

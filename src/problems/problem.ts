@@ -1,4 +1,5 @@
 import type { ProblemFigure } from './figure.ts'
+import { PERCENT, type Quantity } from './quantity.ts'
 
 /** The value of one part of an answer. A `list` or `set` part has a list; the other kinds have one value. */
 export type ProblemPartValue = number | string | readonly number[]
@@ -6,12 +7,18 @@ export type ProblemPartValue = number | string | readonly number[]
 /** The student's value for each part of a problem. An entry is undefined if the student left that part empty. */
 export type SubmittedProblemAnswers = readonly (ProblemPartValue | undefined)[]
 
-/** How the student answers a part. In a `list` the order matters, and in a `set` it does not. */
-type ProblemPartInput =
-  | { readonly kind: 'number' | 'list' | 'set'; readonly significantDigits?: number }
-  | { readonly kind: 'choice'; readonly options: readonly string[] }
+/** In a `list` the order matters, and in a `set` it does not. */
+export interface NumericPartInput extends Quantity {
+  readonly kind: 'number' | 'list' | 'set'
+  /** Whether the number may have decimal places. A comma or point in it is then a decimal mark. */
+  readonly hasDecimals?: boolean
+  readonly significantDigits?: number
+}
 
-export const NUMERIC_ANSWER_INPUT: ProblemPartInput = { kind: 'number' }
+/** How the student answers a part. */
+type ProblemPartInput = NumericPartInput | { readonly kind: 'choice'; readonly options: readonly string[] }
+
+export const createNumberInput = (quantity: Quantity): NumericPartInput => ({ kind: 'number', ...quantity })
 
 /** Rounds a half up, as people do, even if its floating-point value is slightly too small. */
 export const roundHalfUpToDigits = (value: number, significantDigits: number): number =>
@@ -19,7 +26,10 @@ export const roundHalfUpToDigits = (value: number, significantDigits: number): n
 
 /** Returns the input and the right value of a part that asks for a share in percent. */
 export const expectPercentage = (share: number) =>
-  ({ input: { kind: 'number', significantDigits: 3 }, expected: roundHalfUpToDigits(100 * share, 3) }) as const
+  ({
+    input: { kind: 'number', ...PERCENT, hasDecimals: true, significantDigits: 3 },
+    expected: roundHalfUpToDigits(100 * share, 3),
+  }) as const
 
 /** Returns a `diagnose` function for a list of common wrong values, each with the sentence that explains it. */
 export function createKnownMistakeExplainer(

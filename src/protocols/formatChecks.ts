@@ -1,3 +1,4 @@
+import { isAction } from '../engine/run/commonActions.ts'
 import {
   createExpectedGotError,
   type DocumentPath,
@@ -26,16 +27,16 @@ export function validateNameIsKnown(
 
 /** Checks that an action names only nodes that exist, in its field `node` or in the groups of a network partition. */
 export function validateNodesInActionExist(
-  { node, groups }: ScenarioAction,
+  action: ScenarioAction,
   path: DocumentPath,
   nodes: readonly unknown[],
   expected = `one of ${nodes.join(', ')}`,
 ): ValidationError[] {
-  if (groups === undefined)
-    return node === undefined ? [] : validateNameIsKnown([...path, 'node'], node, nodes, expected)
+  if (!isAction(action, 'partition'))
+    return action.node === undefined ? [] : validateNameIsKnown([...path, 'node'], action.node, nodes, expected)
   const known = new Set(nodes)
   return validatePartitionGroups(
-    groups as unknown[][],
+    action.groups,
     [...path, 'groups'],
     (name) => (known.has(name) ? undefined : expected),
     nodes,
@@ -57,13 +58,13 @@ export function validateUnique(
 }
 
 /** Returns each action that passed schema validation, with its position. Only the given lists of actions are read. */
-export function actionsAcceptedBySchema(
+export function actionsAcceptedBySchema<Action extends ScenarioAction = ScenarioAction>(
   document: Readonly<Record<string, unknown>>,
   isValidAt: IsValidAtPath,
   lists: readonly string[] = ['actions'],
 ) {
   return lists.flatMap((list) =>
-    (Array.isArray(document[list]) ? (document[list] as ScenarioAction[]) : []).flatMap((action, i) =>
+    (Array.isArray(document[list]) ? (document[list] as Action[]) : []).flatMap((action, i) =>
       isValidAt([list, i]) ? { action, path: [list, i] as DocumentPath } : [],
     ),
   )

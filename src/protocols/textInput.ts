@@ -50,8 +50,9 @@ export function createTextInputSchemas(
 }
 
 /** Returns the paths of the built-in texts that must be loaded before a scenario with this config can run. */
-export function builtInTextPathsOf({ config }: Scenario): string[] {
-  const { input } = config as { input?: TextInput }
+export function builtInTextPathsOf({
+  config: { input },
+}: Scenario<{ readonly input?: TextInput | { readonly pairs: unknown } }>): string[] {
   return input !== undefined && 'file' in input ? [input.file] : []
 }
 

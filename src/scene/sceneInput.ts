@@ -33,8 +33,12 @@ export interface Permissions {
 }
 
 /** Everything that a scene depends on. It has no sentence and no mode of the page. */
-export interface SceneInput<State = unknown, Config = unknown, Toggle extends string = string>
-  extends FigureArea,
+export interface SceneInput<
+  State = unknown,
+  Config = unknown,
+  Toggle extends string = string,
+  Action extends ScenarioAction = ScenarioAction,
+> extends FigureArea,
     Permissions {
   readonly frame: Frame<State>
   /** The whole run, so that a layout can reserve space for later steps. */
@@ -43,7 +47,7 @@ export interface SceneInput<State = unknown, Config = unknown, Toggle extends st
   readonly protocol?: AnyProtocol
   readonly config: Config
   /** The script, including the user's actions. */
-  readonly actions: readonly ScenarioAction[]
+  readonly actions: readonly Action[]
   /** At the end of the run, the user's actions that took effect, except for waiting. Otherwise empty. */
   readonly userChanges: readonly UserChange[]
   /** The run's key steps. Undefined while the user steps through all messages. */
@@ -73,7 +77,7 @@ export const createStillSceneInput = <State, Config, Toggle extends string>(
   config: Config,
   box: Size,
   toggles: Readonly<Record<Toggle, boolean>>,
-): SceneInput<State, Config, Toggle> => ({
+): SceneInput<State, Config, Toggle, never> => ({
   frame,
   recording: frame.recording as Recording<State>,
   config,

@@ -1,6 +1,5 @@
 import { create } from 'zustand'
-import type { Camera } from '../scene/graphics/camera.ts'
-import { DEFAULT_CAMERA } from '../scene/graphics/defaultCamera.ts'
+import { type Camera, DEFAULT_CAMERA } from '../scene/graphics/camera.ts'
 import type { Point } from '../scene/graphics/geometry.ts'
 
 /** The factor by which one key press or button click zooms in. */

@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import type { LectureKeyStep, LectureTask } from '../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, LectureTask, TaskKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 
 /**
  * The key steps of a lecture for a page without a run, such as a calculator. Each key step's `at` holds the page's
@@ -18,7 +18,7 @@ interface PresentedStop {
   /** The key steps, if the lecture is showing a page such as a calculator. Undefined if it is showing a run. */
   readonly page: PresentedPageKeySteps | undefined
   /** The key step on screen, if it sets a task. Its headline stays while the student changes the run. */
-  readonly task: LectureKeyStep | undefined
+  readonly task: TaskKeyStep | undefined
   /** The layers of the screen, if they must outlast the student's changes, as in self-study mode or a task. */
   readonly fixedToggles: LectureKeyStep['show']
   /** Whether a text, a question or a task is shown beside the run or page. */

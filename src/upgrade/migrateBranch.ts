@@ -1,3 +1,4 @@
+import { isMessageAction, messageNameOfAction } from '../engine/run/commonActions.ts'
 import { withEventNames } from '../engine/run/realignActions.ts'
 import { ScenarioRun } from '../engine/run/run.ts'
 import { runAndTraceEvents } from '../engine/run/runTrace.ts'
@@ -136,8 +137,7 @@ export async function migrateLegacyUserActions(scenario: Scenario): Promise<User
 }
 
 export function formatMigratedAction({ index, before, after }: MigratedAction): string {
-  const message =
-    after.message === undefined ? '' : `, on message ${Number(after.message)} (${String(after.message_name)})`
+  const message = isMessageAction(after) ? `, on message ${after.message} (${after.message_name})` : ''
   return `${formatActionWithNumber(before, index)} was at step ${stepOf(before)} in an earlier version of Clusterscope. It now happens after step ${stepOf(after)}${message}.`
 }
 
@@ -177,18 +177,18 @@ function translate(
   earlier: readonly Translation[],
 ): ScenarioAction | undefined {
   const run = outlineRun(scenario)
-  const id = Number(action.message)
+  const id = messageIdOf(action)
   const [first, previous] = [earlier[0], earlier.at(-1)]
   const wasSentInTrunk = (trunk.sentStep(id) ?? Infinity) <= stepOf(first?.old ?? action)
   if (previous === undefined) {
-    return action.message === undefined || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
+    return !isMessageAction(action) || wasSentInTrunk ? translateByNames(action, trunk, run) : undefined
   }
   const names = deriveFirstReleaseNameLookup(scenario, Math.min(stepOf(action), MAX_STEPS))
   if (names !== undefined) return translateByNames(action, names, run)
   // The old step numbers after the first user action are unknown. Assume that this action comes as many steps after the
   // previous action as it did before.
   const expected = stepOf(previous.now) + stepOf(action) - stepOf(previous.old)
-  if (action.message === undefined) {
+  if (!isMessageAction(action)) {
     const at_step = nearestPossibleStep(action, scenario, stepOf(previous.now) + 1, expected)
     return at_step === undefined ? undefined : withEventNames({ ...action, at_step }, run)
   }
@@ -199,9 +199,9 @@ function translateByNames(action: ScenarioAction, names: Names, run: EventTraceO
   const oldEvents = createArray(Math.min(stepOf(action), MAX_STEPS), (i) => names.event(i + 1))
   if (oldEvents.includes(undefined)) return undefined
 
-  const name = names.message(Number(action.message))
+  const name = names.message(messageIdOf(action))
   // If the message had already arrived in the old run, the action had no effect there either, so it is not migrated.
-  if (action.message !== undefined && oldEvents.includes(name)) return undefined
+  if (isMessageAction(action) && oldEvents.includes(name)) return undefined
   return placeAction(action, stepAfter(stepOf(action), names, run), name, run)
 }
 
@@ -256,7 +256,7 @@ function carryOver(action: ScenarioAction, scenario: Scenario): ScenarioAction |
   const run = outlineRun(scenario)
   const at_step =
     stableNamesOfSteps(run).indexOf(action.at_event ?? '') + 1 || Math.min(stepOf(action), run.steps.length)
-  return placeAction(action, at_step, action.message_name, run)
+  return placeAction(action, at_step, messageNameOfAction(action), run)
 }
 
 /**
@@ -269,9 +269,12 @@ function placeAction(
   stableNameOfMessage: unknown,
   run: EventTraceOfRun,
 ): ScenarioAction | undefined {
-  if (action.message === undefined) return withEventNames({ ...action, at_step: step }, run)
+  if (!isMessageAction(action)) return withEventNames({ ...action, at_step: step }, run)
   const message = run.messages[stableNamesOfMessages(run).indexOf(String(stableNameOfMessage))]
   if (message === undefined) return undefined
   const at_step = Math.max(message.sentStep, Math.min(step, message.endStep - 1))
   return withEventNames({ ...action, message: message.id, at_step }, run)
 }
+
+/** No message has the id NaN. */
+const messageIdOf = (action: ScenarioAction): number => (isMessageAction(action) ? action.message : Number.NaN)

@@ -6,6 +6,7 @@
 import type { LectureStop } from '../engine/lecture/lecture.ts'
 import type { Scenario, ScenarioAction, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import { backfillChangedAtStepField } from './backfillChangedAtStepField.ts'
+import { upgradeExampleCode } from './upgradeExampleCode.ts'
 
 /**
  * Upgrades a scenario file, which must be ready to run.
@@ -13,7 +14,7 @@ import { backfillChangedAtStepField } from './backfillChangedAtStepField.ts'
  * @returns the scenario, and a sentence for each user action that moved to another step.
  */
 export async function upgradeScenarioFile(written: Scenario): Promise<{ scenario: Scenario; lines: string[] }> {
-  if (written.actions.every(({ at_step }) => at_step === undefined))
+  if (!hasUnnamedUserActions(written))
     return { scenario: await upgradeKeySteps(await backfillChangedAtStepField(written)), lines: [] }
   const { migrateLegacyUserActions, formatMigratedAction } = await import('./migrateBranch.ts')
   const { scenario, migrated } = await migrateLegacyUserActions(written)
@@ -23,27 +24,34 @@ export async function upgradeScenarioFile(written: Scenario): Promise<{ scenario
   }
 }
 
+/** The first release saved user actions with only a step number. An author may also omit the event. */
+const hasUnnamedUserActions = ({ actions }: Scenario): boolean =>
+  actions.some(({ at_step, at_event }) => at_step !== undefined && at_event === undefined)
+
 /** Replaces old labels in the key steps with milestone ids. The scenario must be ready to run. */
 export async function upgradeKeySteps(scenario: Scenario): Promise<Scenario> {
   return withIds(scenario, await findIds(scenario.beats ?? [], scenario))
 }
 
 /**
- * Replaces old labels with milestone ids in the key steps of a stop (one example in a lecture). If the stop contains a
- * whole scenario, that scenario's key steps are converted too.
+ * Upgrades a stop (one example in a lecture). A scenario inside it gets the code and the actions that it has when it is
+ * opened, because the player recognizes the stop's run by them.
  *
- * @param loadScenario Returns the stop's scenario, ready to run.
+ * @param loadScenario Returns the stop's scenario, upgraded and ready to run.
  */
 export async function upgradeLectureStop(
   stop: LectureStop,
   loadScenario: (scenario: string | Scenario) => Promise<Scenario>,
 ): Promise<LectureStop> {
-  const { scenario, beats } = stop
-  const own = typeof scenario === 'object' ? scenario : undefined
-  const keySteps = [...beats, ...(own?.beats ?? [])]
-  if (scenario === undefined || listPossibleLabels(keySteps, own?.actions ?? []).length === 0) return stop
-  const ids = await findIds(keySteps, await loadScenario(scenario))
-  return withIds({ ...stop, scenario: own ? withIds(own, ids) : scenario }, ids)
+  if (stop.kind !== 'run') return stop
+  const own = typeof stop.scenario === 'object' ? await upgradeExampleCode(stop.scenario) : undefined
+  const scenario = own ?? stop.scenario
+  const keySteps = [...stop.beats, ...(own?.beats ?? [])]
+  const needsRun = listPossibleLabels(keySteps, own?.actions ?? []).length > 0 || (own && hasUnnamedUserActions(own))
+  if (!needsRun) return { ...stop, scenario }
+  const loaded = await loadScenario(scenario)
+  const ids = await findIds(keySteps, loaded)
+  return withIds({ ...stop, scenario: own ? withIds({ ...own, actions: loaded.actions }, ids) : scenario }, ids)
 }
 
 async function findIds(keySteps: readonly ScenarioKeyStep[], scenario: Scenario): Promise<ReadonlyMap<string, string>> {

@@ -1,3 +1,4 @@
+import { isMessageAction } from '../engine/run/commonActions.ts'
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import { maxOverItems } from '../engine/text/collections.ts'
 import { deriveFirstReleaseNameLookup, loadFirstReleaseNameLookup } from './firstReleaseNames.ts'
@@ -8,10 +9,13 @@ const MAX_STEPS = 1_000_000
 /**
  * The action that starts a branch. Branch 0 is the original run, and branch `n` is entry `n - 1` of the link's list.
  */
-interface Fork {
+export interface Fork {
   readonly parent: number
   readonly action: ScenarioAction
 }
+
+/** The first release wrote version 1 into compressed data, and no version into a link without such data. */
+export const usesFirstReleaseNumbers = (version: number | undefined): boolean => (version ?? 1) === 1
 
 /**
  * Finds the event names for a link of the first release, which identified steps only by number. Names are known only
@@ -35,7 +39,7 @@ export async function findEventNamesForOldLink<Branch extends Fork>(
   if (names === undefined) return undefined
   const withName = (action: ScenarioAction): ScenarioAction => {
     const at_event = names.event(action.at_step as number)
-    const message_name = action.message === undefined ? undefined : names.message(action.message as number)
+    const message_name = isMessageAction(action) ? names.message(action.message) : undefined
     return { ...action, ...(at_event && { at_event }), ...(message_name && { message_name }) }
   }
   return {
@@ -56,7 +60,6 @@ function stepsSharedWithOriginal(branches: readonly Fork[], id: number): number 
 }
 
 /** Returns the name of the event that a first release's link to Chord's variant comparison page points at. */
-export const eventNameForOldChordComparisonLink = async (
-  builtIn: string,
-  position: number,
-): Promise<string | undefined> => (await loadFirstReleaseNameLookup(builtIn))?.variantComparisonEvent(position)
+export async function findEventOfOldComparisonLink(builtIn: string, position: number): Promise<string | undefined> {
+  return position === 0 ? undefined : (await loadFirstReleaseNameLookup(builtIn))?.variantComparisonEvent(position)
+}

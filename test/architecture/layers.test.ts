@@ -97,7 +97,11 @@ describe('the files in src', () => {
 
   test('only one file writes to the browser’s storage, so a full storage is always reported', () => {
     const writers = sources.filter(({ path }) => /\.setItem\(|createJSONStorage/.test(readFileSync(path, 'utf8')))
-    expect(writers.map(({ path }) => path)).toEqual(['src/store/drafts/browserStorage.ts'])
+    // `EncryptedStorage` is itself a storage, which passes a refusal on to `browserStorage.ts`.
+    expect(writers.map(({ path }) => path)).toEqual([
+      'src/store/drafts/EncryptedStorage.ts',
+      'src/store/drafts/browserStorage.ts',
+    ])
   })
 
   test('no file subscribes to a store when it is imported', () => {
@@ -130,6 +134,10 @@ describe('the rules themselves', () => {
     ['src/ui/a.tsx', 'src/labs/chord/a.tsx', importsOnlyLayersBelow('ui')],
     ['src/labs/chord/a.tsx', 'src/app/main.tsx', importsOnlyLayersBelow('labs')],
     ['src/cli/main.ts', 'src/scene/a.ts', importsOnlyLayersBelow('cli')],
+    ['src/app/main.tsx', 'src/cli/a.ts', importsOnlyLayersBelow('app')],
+    ['src/app/main.tsx', 'src/upgrade/a.ts', importsOnlyLayersBelow('app')],
+    ['src/store/a.ts', 'src/upgrade/a.ts', importsOnlyLayersBelow('store')],
+    ['src/index.ts', 'src/cli/a.ts', importsOnlyLayersBelow('library')],
     ['src/protocols/dht/a.ts', 'src/protocols/chord/a.ts', keepsProtocolsApart],
     ['src/protocols/mesos/a.ts', 'src/protocols/dht/a.ts', keepsProtocolsApart],
     ['src/protocols/chord/a.ts', 'src/protocols/quorum/a.ts', keepsProtocolsApart],
@@ -144,7 +152,7 @@ describe('the rules themselves', () => {
     ['src/labs/chord/a.tsx', 'd3-selection', importsNoImperativeD3],
     ['src/ui/stage/zoom/useStageCamera.ts', 'd3-transition', importsNoImperativeD3],
     ['src/engine/a.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
-    ['src/cli/portable/a.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
+    ['src/library/a.ts', 'node:fs', usesNodeOnlyInTheCommandLine],
     ['src/engine/a.ts', 'test/support/a.ts', importsNoTestCode],
   ]
 

@@ -20,15 +20,16 @@ export const layers = [
   'features',
   'labs',
   'app',
+  'library',
   'cli',
 ] as const
 export type Layer = (typeof layers)[number]
 
-/** The package's public API is built together with the command line and follows its rules. */
+/** The package's public API. */
 const LIBRARY_FILES = ['src/index.ts', 'src/libraryTypes.ts', 'src/libraryProtocolTypes.ts']
 
 export const layerOf = (path: string) =>
-  LIBRARY_FILES.includes(path) ? 'cli' : layers.find((layer) => path.startsWith(`src/${layer}/`))
+  LIBRARY_FILES.includes(path) ? 'library' : layers.find((layer) => path.startsWith(`src/${layer}/`))
 
 /**
  * Returns the subfolder within the layer, such as `chord` for src/protocols/chord/node.ts. Undefined for a file
@@ -37,7 +38,7 @@ export const layerOf = (path: string) =>
 const folderOf = (path: string) => /^src\/[^/]+\/([^/]+)\//.exec(path)?.[1]
 
 /** The layers that turn a scenario into a narrated run. */
-const CORE = ['loading', 'upgrade', 'narration', 'protocols', 'engine'] as const
+const CORE = ['loading', 'narration', 'protocols', 'engine'] as const
 
 /** The layers that compute results without a user interface. */
 const MODELS = ['problems', 'page-models', 'experiments', ...CORE] as const
@@ -49,7 +50,8 @@ export const mayImport: Record<Layer, readonly Layer[]> = {
   protocols: ['protocols', 'sandbox', 'engine'],
   narration: ['narration', 'protocols', 'engine'],
   upgrade: ['upgrade', 'narration', 'protocols', 'engine'],
-  loading: CORE,
+  // Behind src/loading only today's formats exist, so no other layer may import the upgrades.
+  loading: ['upgrade', ...CORE],
   experiments: ['experiments', ...CORE],
   'page-models': ['page-models', 'experiments', ...CORE],
   problems: ['scene', ...MODELS],
@@ -59,8 +61,9 @@ export const mayImport: Record<Layer, readonly Layer[]> = {
   ui: ['ui', 'store', 'scene', 'narration', 'protocols', 'engine'],
   features: ['features', 'ui', 'store', 'scene', ...CORE],
   labs: ['labs', 'features', 'ui', 'store', 'scene', 'sandbox', ...MODELS],
-  app: layers,
-  cli: ['cli', 'assignments', ...MODELS],
+  app: layers.filter((layer) => !['upgrade', 'library', 'cli'].includes(layer)),
+  library: ['library', 'assignments', ...MODELS],
+  cli: ['cli', 'library', 'assignments', ...MODELS],
 }
 
 export const importsOnlyLayersBelow =
@@ -159,13 +162,9 @@ export const importsNoImperativeD3: Rule = (edge) =>
     ? `${edge.to} manages its own DOM updates or timers`
     : undefined
 
-/** The library and the code that it shares with the command line also run in a browser. */
-const isInLibrary = (path: string) => LIBRARY_FILES.includes(path) || path.startsWith('src/cli/portable/')
-
+/** The library also runs in a browser. */
 export const usesNodeOnlyInTheCommandLine: Rule = (edge) =>
-  startsWith(edge, 'node:') && (layerOf(edge.from) !== 'cli' || isInLibrary(edge.from))
-    ? `${edge.to} is not available in a browser`
-    : undefined
+  startsWith(edge, 'node:') && layerOf(edge.from) !== 'cli' ? `${edge.to} is not available in a browser` : undefined
 
 export const importsNoTestCode: Rule = (edge) =>
   startsWith(edge, 'test/') ? 'source files may not import tests' : undefined

@@ -1,6 +1,6 @@
-import { loadScenarioFromText } from '../../src/cli/portable/loadScenario.ts'
 import { createModelCheckQuery } from '../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../src/engine/checker/modelChecker.ts'
+import { loadScenarioFromText } from '../../src/library/loadScenario.ts'
 import { narratedQuorumProtocol } from '../../src/narration/quorum/protocol.ts'
 import { runBaselineSearch } from './baselineSearch.ts'
 import { cpu_ns, type NoteFigure } from './measure.ts'

@@ -92,7 +92,7 @@ export const PHONE_CPU_SLOWDOWN = 4
 export async function withServedSite(folder: string, visit: (url: string) => Promise<void>): Promise<void> {
   if (!existsSync(join(folder, 'sw.js'))) throw new Error(`${folder} is not a built site. Run npm run build first.`)
   const handleRequest = createStaticFileHandler(folder)
-  const server = createServer((request, response) => void handleRequest(request, response)).listen(0, '127.0.0.1')
+  const server = createServer(handleRequest).listen(0, '127.0.0.1')
   await once(server, 'listening')
   await visit(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`).finally(() => server.close())
 }

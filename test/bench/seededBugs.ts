@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
-import { loadScenarioFromText } from '../../src/cli/portable/loadScenario.ts'
 import { createModelCheckQuery } from '../../src/engine/checker/createQuery.ts'
 import { ModelChecker } from '../../src/engine/checker/modelChecker.ts'
+import { loadScenarioFromText } from '../../src/library/loadScenario.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { cpu_ns, type NoteFigure } from './measure.ts'
 

@@ -78,7 +78,7 @@ export async function captureBuild(
 ): Promise<string> {
   const root = join(cache, identifyBuild(site))
   const answer = createStaticFileHandler(site)
-  const server = createServer((request, response) => void answer(request, response)).listen(0, '127.0.0.1')
+  const server = createServer((request, response) => answer(request, response)).listen(0, '127.0.0.1')
   await once(server, 'listening')
   const baseURL = `http://127.0.0.1:${(server.address() as AddressInfo).port}/`
   const captureSize = async (size: Size) => {

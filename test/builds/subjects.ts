@@ -18,12 +18,12 @@ export async function listSubjects(): Promise<Subject[]> {
   const stops = LECTURE_AND_CHAPTER_IDS.flatMap((lectureId, i) =>
     lectures[i].sections
       .flatMap(({ stops }) => stops)
-      .map(({ id, beats, text, practice }) => ({
+      .map(({ id, beats, kind }) => ({
         name: `${lectureId}-${id}`,
         paths: beats.map((_, screen) => `/${lectureId}/screen/${id}/${screen + 1}`),
         isLesson: false,
         hasPanel: beats.map(
-          ({ choices, answer, task, body }) => !text && !practice && Boolean(choices || answer || task || body),
+          (keyStep) => (kind === 'run' || kind === 'page') && (keyStep.kind !== 'plain' || keyStep.body !== undefined),
         ),
       })),
   )

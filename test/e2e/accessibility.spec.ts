@@ -120,7 +120,6 @@ test.describe('with settings for low vision', () => {
 
 for (const [lab, routes] of runs) {
   test(`runs of ${lab} have no accessibility violation in normal mode and in presenter mode`, async ({ page }) => {
-    test.slow()
     for (const route of routes) {
       await open(page, `#/${lab}/${route}`)
       await expect(page.locator('main')).toHaveAttribute('data-step', route.split('/')[1])

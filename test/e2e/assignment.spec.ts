@@ -13,6 +13,7 @@ import {
   createAssignment,
   downloadAppWithAssignment,
   downloadStudentCopy,
+  enterPassword,
   saveTeacherFile,
 } from './support/assignmentTeacher.ts'
 import { expect, open, test } from './support/fixtures.ts'
@@ -113,8 +114,11 @@ test('an assignment goes from a teacher to a student and back with files alone, 
   await createAssignment(page, { title: 'Week 4', topics: ['Quorums'], items: [QUESTION] }, app)
   const week4 = save('week-4.html', (await downloadAppWithAssignment(page)).content)
 
+  await page.goto('about:blank')
+  await createAssignment(page, { title: 'Week 5', topics: ['Quorums'], items: [QUESTION, TASK] }, app)
   // The second file is downloaded from the first, through the offer that replaces the link.
-  await createAssignment(page, { title: 'Week 5', topics: ['Quorums'], items: [QUESTION, TASK] }, week4)
+  await page.goto(`${week4}#/editor`)
+  await enterPassword(page)
   await assignmentEditor.handOut(page).click()
   await handOut.copyLink(page.getByRole('dialog')).click()
   await expect(handOut.linkToDisk(page)).toBeVisible()

@@ -1,17 +1,24 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
+import type { Page } from '@playwright/test'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { gradeHandIns } from '../../src/assignments/grade.ts'
 import { formatGradebookCsv } from '../../src/assignments/gradebookCsv.ts'
+import { listAssignmentItems } from '../../src/assignments/items.ts'
 import { createModelHandIn } from '../../src/assignments/modelAnswers.ts'
 import { type LectureDocument, serializeLecture } from '../../src/engine/lecture/lecture.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
 import { createArray } from '../../src/engine/text/collections.ts'
+import { loadAssignmentFromText } from '../../src/library/gradeClass.ts'
 import { loadScenarioDependencies } from '../../src/loading/loadScenarioDependencies.ts'
 import { publicLecture } from '../support/lectures.ts'
 import { publicScenario } from '../support/scenarios.ts'
 import { gradingPage } from './locators/assignmentResults.ts'
+import { assignmentEditor } from './locators/assignmentTeacher.ts'
+import { editor } from './locators/lectureEditor.ts'
+import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, test } from './support/fixtures.ts'
+import { createAssignment, saveTeacherFile } from './support/assignmentTeacher.ts'
+import { expect, open, test } from './support/fixtures.ts'
 import { downloadWith, dropFiles, openStudent, pickFiles, readScores, replayAnswer } from './support/grading.ts'
 
 // The results stay in memory, so a reused page would bring them into the next test.
@@ -55,7 +62,6 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
   expect(await readScores(page)).toEqual(Object.fromEntries(expected.students.map(({ id, score }) => [id, score])))
   await expect(gradingPage.rejected(page)).toContainText('report.pdf')
   await expect(gradingPage.notes(page)).toContainText('../<b>s3')
-  await expect(gradingPage.solution(gradingPage.item(page, TASK))).toBeVisible()
   await expectNoViolations(page, 'class results')
 
   const csv = await downloadWith(gradingPage.downloadCsv(page))
@@ -65,6 +71,27 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
   const single = await downloadWith(gradingPage.downloadFeedback(await openStudent(page, 's2')))
   expect(String(single.content)).toBe(strFromU8(feedback[single.name]))
   await page.keyboard.press('Escape')
+
+  // The answer key gets into neither the URL nor a storage.
+  const readTraces = () =>
+    page.evaluate(() => [
+      location.href,
+      ...[localStorage, sessionStorage].map((storage) =>
+        Object.entries(storage).sort(([a], [b]) => a.localeCompare(b)),
+      ),
+    ])
+  const traces = await readTraces()
+  for (const [id, show, text, previewText] of [
+    [TASK, gradingPage.solution, /Step \d+: /, 'N1'],
+    [QUESTION, gradingPage.question, 'Correct: R = 4', 'R = 5'],
+  ] as const) {
+    await show(gradingPage.item(page, id)).click()
+    const dialog = page.getByRole('dialog')
+    await expect(dialog).toContainText(text)
+    await expect(dialog.frameLocator('iframe').getByText(previewText).filter({ visible: true }).first()).toBeVisible()
+    await page.keyboard.press('Escape')
+  }
+  expect(await readTraces()).toEqual(traces)
 
   await expect(await replayAnswer(page, 's2', TASK)).toHaveTitle(/^s2: /)
   await expect(await replayAnswer(page, 's2', PROBLEM)).toHaveURL(/#\/quorum\/~/)
@@ -96,6 +123,101 @@ test('the assignment is read from a folder, and the teacher chooses between two 
   expect(await readScores(page)).toEqual({ s2 })
   await gradingPage.duplicateFile(page, 'late.json').check()
   expect(await readScores(page)).toEqual({ s1: s2, s2 })
+})
+
+test('a later download replaces the files of its submitters, and undecided answers are marked', async ({ page }) => {
+  const assignment = await publicLecture('assignment-quorums')
+  const create = async (student: string, changed = {}) => (await createFile(assignment, student, changed)).content
+  const [s1, s2, s4] = [await create('s1'), await create('s2'), await create('s4')]
+  const zip = (name: string, contents: Record<number, string>) => {
+    const entries = Object.entries(contents).map(([n, text]) => [
+      `User ${n}_510${n}_assignsubmission_file/a.json`,
+      strToU8(text),
+    ])
+    return { name, content: zipSync(Object.fromEntries(entries)) }
+  }
+  await page.goto('./#/grade')
+  await pickFiles(page, [zip('moodle.zip', { 1: s1, 2: s2.slice(0, -9), 4: s4, 6: '%PDF-1.7' })])
+  await expect(gradingPage.headline(page)).toHaveText(/^2 of 4 /)
+
+  const s3 = await create('s3', { [QUESTION]: 'R = 40' })
+  await pickFiles(page, [zip('moodle (1).zip', { 2: s2, 3: s3, 4: s4, 5: s4, 6: '%PDF-1.7' })])
+  await expect(gradingPage.headline(page)).toHaveText(/^3 of 6 /)
+  const scores = await readScores(page)
+  expect(scores).toEqual({ s1: scores.s1, s2: scores.s1, s3: scores.s1 - 1 })
+  await expect(gradingPage.replaced(page)).toHaveText(/ 1 .*5102.*moodle\.zip\/.*moodle \(1\)\.zip\//)
+  await expect(gradingPage.rejected(page)).toHaveText(/^1 .*5106/)
+  await expect(gradingPage.copiedFile(page)).toBeVisible()
+
+  await expect(gradingPage.noWrongAnswers(gradingPage.item(page, QUESTION))).toBeVisible()
+  await gradingPage.undecidedAnswers(gradingPage.item(page, QUESTION)).click()
+  await expect(gradingPage.studentRows(page)).toHaveText([/^s3.*1 undecided/])
+  await expectNoViolations(page, 'undecided answers')
+  const csv = await downloadWith(gradingPage.downloadCsv(page))
+  expect(String(csv.content)).toMatch(/,Undecided\r\n.*,\r\n.*,\r\ns3,.*,item 3\r\n$/)
+  await expect(gradingPage.item(await openStudent(page, 's3'), QUESTION)).toContainText('Undecided')
+})
+
+async function expectScores(page: Page, scores: Record<string, number>, max: number) {
+  await expect(gradingPage.version(page, 'Week 5', max)).toBeVisible()
+  await expect.poll(() => readScores(page)).toEqual(scores)
+  const [, ...rows] = String((await downloadWith(gradingPage.downloadCsv(page))).content)
+    .trim()
+    .split('\r\n')
+  expect(rows.map((row) => row.split(',', 3).join())).toEqual(
+    Object.entries(scores).map(([id, score]) => `${id},${score},${max}`),
+  )
+}
+
+test('the scores follow each correction of an assignment after the hand-ins came in', async ({ page, context }) => {
+  const [problem, question] = ['Quorum overlap', 'The smallest read quorum']
+  await createAssignment(page, { title: 'Week 5', topics: ['Quorums'], items: [problem, question] })
+  await editor.row(page, problem).click()
+  await assignmentEditor.points(page).fill('2')
+  const teacherFile = await saveTeacherFile(page)
+  const assignment = await loadAssignmentFromText(String(teacherFile.content))
+  const { id, keyStep } = listAssignmentItems(assignment)[1]
+  const [three, four] = ['R = 3', 'R = 4'].map(
+    (text) => 1 + (keyStep.choices ?? []).findIndex((one) => one.text === text),
+  )
+  await assignmentEditor.grade(page).click()
+  await pickFiles(page, [await createFile(assignment, 'ada'), await createFile(assignment, 'ben', { [id]: 'R = 3' })])
+  await expectScores(page, { ada: 3, ben: 2 }, 3)
+
+  await test.step('points, and back by Forward', async () => {
+    await page.goBack()
+    await editor.row(page, question).click()
+    await assignmentEditor.points(page).fill('5')
+    await page.goForward()
+    await expectScores(page, { ada: 7, ben: 2 }, 7)
+  })
+  await test.step('a reworded choice and no personal numbers, and back through Teach', async () => {
+    await page.goBack()
+    await editor.row(page, question).click()
+    await editor.choice(page, four).fill('R = 4 replicas')
+    await editor.row(page, problem).click()
+    await assignmentEditor.personalNumbers(page).click()
+    await teachPage.open(page).first().click()
+    await gradingPage.linkOnTeachPage(page).click()
+    await expect(gradingPage.otherNumbers(page, 2)).toBeVisible()
+    await expect(gradingPage.item(page, id)).toContainText('R = 4 replicas')
+    await expectScores(page, { ada: 7, ben: 2 }, 7)
+  })
+  await test.step('the answer key, in a second tab', async () => {
+    const tab = await context.newPage()
+    await open(tab, '#/editor')
+    await editor.row(tab, question).click()
+    await editor.correct(tab, three).check()
+    await expectScores(page, { ada: 2, ben: 7 }, 7)
+  })
+  await test.step('the first version counts again only if the teacher opens and chooses it', async () => {
+    await pickFiles(page, [teacherFile])
+    await expect(gradingPage.otherVersionNotice(page)).toBeVisible()
+    await expectScores(page, { ada: 2, ben: 7 }, 7)
+    await pickFiles(page, [teacherFile], gradingPage.openAssignmentFile)
+    await gradingPage.keepFileVersion(page).click()
+    await expectScores(page, { ada: 3, ben: 2 }, 3)
+  })
 })
 
 test('endless loops can be canceled, and one of them costs only its own points', async ({ page }) => {

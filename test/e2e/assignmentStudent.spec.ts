@@ -4,8 +4,10 @@ import { getSeedOfProblem, listAssignmentItems } from '../../src/assignments/ite
 import { createStudentCopy } from '../../src/assignments/studentCopy.ts'
 import { type LectureDocument, lectureToJsonValue } from '../../src/engine/lecture/lecture.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { fnv1aHash } from '../../src/engine/text/fnv1aHash.ts'
 import { formatStudentAnswer } from '../../src/problems/marking.ts'
 import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
+import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { publicLecture, readLectureText } from '../support/lectures.ts'
 import { student } from './locators/assignmentStudent.ts'
 import { common } from './locators/common.ts'
@@ -14,7 +16,8 @@ import { task } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterStudentId, handIn, openHandIn, openItem, showStudentOverview } from './support/assignmentStudent.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { openLectureFile } from './support/lectures.ts'
+import { chooseLectureFile, openLectureFile } from './support/lectures.ts'
+import { newReturningVisitorContext } from './support/reusedPage.ts'
 
 test.use({ fresh: true })
 
@@ -36,6 +39,21 @@ const file = { schema: 'clusterscope-lecture/1', id: 'homework', title: 'Homewor
 const assignment = await readLectureText(JSON.stringify({ ...file, sections: [{ title: 'Storage', stops }] }))
 const copy = (await createStudentCopy(assignment, { loadScenario })) as LectureDocument
 const items = listAssignmentItems(assignment)
+
+/** Finds an item in a students' copy as its file has it. */
+function findItemInFile({ sections }: LectureDocument, index: number) {
+  return sections.flatMap(({ stops }) => stops.flatMap(({ beats }) => beats)).find(({ id }) => id === items[index].id)
+}
+
+const toLink = (version: LectureDocument) => `#/lecture/~${compressForUrl(version)}`
+
+/** Returns the students' copy after a teacher has changed some screens, by the index of their items. */
+function correctCopy(changes: Record<number, object> = {}): LectureDocument {
+  const corrected = structuredClone(copy)
+  for (const i of items.keys()) Object.assign(findItemInFile(corrected, i), changes[i])
+  const settings = { ...copy.assignment, changed_at: '2031-05-01T10:00:00.000Z' }
+  return { ...corrected, title: 'Homework 1, corrected', assignment: settings }
+}
 
 async function startAssignment(page: Page) {
   await openLectureFile(page, copy)
@@ -133,7 +151,7 @@ test('the overview checks an answer again after the task changes, and after it c
   const status = student.items(page).nth(SETTING)
   await expect(status).toHaveText(student.status.met)
   const edited = structuredClone(copy)
-  const [setting] = listAssignmentItems(edited)[SETTING]?.keyStep.task?.settings ?? []
+  const [setting] = findItemInFile(edited, SETTING).task.settings
   Object.assign(setting ?? {}, { values: [1, 2, 3, 5] })
   await openLectureFile(page, edited)
   await expect(status).toHaveText(student.status.missed)
@@ -143,11 +161,11 @@ test('the overview checks an answer again after the task changes, and after it c
   await openLectureFile(page, edited)
   await openHandIn(page, handedIn)
   await expect(status).toHaveText(student.status.missed)
-  await openLectureFile(page, copy)
+  await openLectureFile(page, correctCopy())
   await expect(status).toHaveText(student.status.met)
 })
 
-test('code with an error outlasts a reload and another item, but is not handed in', async ({ page }) => {
+test('code with an error outlasts a reload and another item, and does not replace the answer', async ({ page }) => {
   const panel = task.panel(page)
   const map = task.code(panel, 'map')
   const [working, broken] = ['(file, line) => { emit(line, 1) }', '(file, line) => { emit(line']
@@ -164,7 +182,7 @@ test('code with an error outlasts a reload and another item, but is not handed i
   await task.runFunctions(panel).click()
   await expect(panel.getByRole('alert')).toBeVisible()
   const { answers } = JSON.parse(String((await handIn(page)).content))
-  expect(Object.values(answers)).toMatchObject([{ functions: { map: working } }])
+  expect(Object.values(answers)).toMatchObject([{ functions: { map: working }, typed_code: { map: broken } }])
   await openItem(page, QUESTION)
   await openItem(page, FUNCTIONS)
   await expect(task.tryAgain(panel)).toBeVisible()
@@ -230,6 +248,153 @@ test('a hand-in restores the work, and asks before it replaces another answer', 
   await openLectureFile(page, copy)
   await openHandIn(page, handedIn)
   await expect(student.items(page).nth(QUESTION)).toHaveText(student.status.answered)
+})
+
+test('a student continues on a second computer from the link, with the code that has not run', async ({
+  page,
+  browser,
+  baseURL,
+}) => {
+  const typed = '(file, line) => { emit(line'
+  await open(page, toLink(copy))
+  await enterStudentId(page, 'Ada 17')
+  await chooseAnswer(page, 1)
+  await solveProblem(page)
+  await openItem(page, FUNCTIONS)
+  await task.code(task.panel(page), 'map').fill(typed)
+  const handedIn = await handIn(page)
+  await student.handIn(page).click()
+  await expect(student.codeThatCounts(page)).toContainText(`item ${FUNCTIONS + 1}`)
+  expect((await gradeHandIns(assignment, [handedIn], { loadScenario })).rejected).toEqual([])
+
+  const context = await newReturningVisitorContext(browser)
+  const other = await context.newPage()
+  await other.goto(baseURL + toLink(copy))
+  await expect(student.id(other)).toBeVisible()
+  await openHandIn(other, handedIn)
+  const { none, answered, notRun } = student.status
+  await expect(student.items(other)).toHaveText([none, answered, none, none, notRun, answered])
+  expect((await handIn(other)).content).toEqual(handedIn.content)
+  await openItem(other, FUNCTIONS)
+  const map = task.code(task.panel(other), 'map')
+  await expect(map).toHaveText(typed)
+
+  await map.fill('(file, line) => {}')
+  await openHandIn(other, handedIn)
+  await student.useAnswersOfFile(other).click()
+  await openItem(other, FUNCTIONS)
+  await expect(map).toHaveText(typed)
+
+  // A new tab has no session, as after a restart of the browser.
+  const restarted = await context.newPage()
+  await restarted.goto(`${baseURL}#/`)
+  await student.continueLink(restarted, copy.title).click()
+  await expect(student.items(restarted).nth(QUESTION)).toHaveText(answered)
+  await context.close()
+})
+
+test('a corrected version stays in every tab, after a hand-in is opened and after Back', async ({ page, context }) => {
+  const claim = 'A corrected question'
+  const corrected = correctCopy({ [QUESTION]: { claim } })
+  const heading = page.getByRole('heading', { level: 1 })
+  await open(page, toLink(copy))
+  await enterStudentId(page, 'Ada 17')
+  await chooseAnswer(page, 1)
+  const otherTab = await context.newPage()
+  await otherTab.goto(page.url())
+  await expect(student.choices(otherTab).nth(1)).toHaveAttribute('aria-pressed', 'true')
+  const handedIn = await handIn(page)
+
+  await page.goto(`./${toLink(corrected)}`)
+  await expect(heading).toHaveText(corrected.title)
+  await expect(otherTab.getByText(claim).first()).toBeVisible()
+  await page.goBack()
+  await expect(student.useOlderVersion(page)).toBeVisible()
+  await expect(heading).toHaveText(corrected.title)
+  await openHandIn(page, handedIn)
+  await expect(student.useOlderVersion(page)).toHaveCount(0)
+  await page.reload()
+  await expect(heading).toHaveText(corrected.title)
+
+  await chooseLectureFile(page, copy)
+  await student.useOlderVersion(page).click()
+  await expect(heading).toHaveText(copy.title)
+})
+
+test('a teacher’s changed copy opens whole, even if it has kept the ID of a prepared assignment', async ({ page }) => {
+  await open(page, toLink({ ...copy, id: 'assignment-chord' }))
+  await enterStudentId(page, 'ada')
+  await page.reload()
+  await expect(student.items(page)).toHaveCount(items.length)
+  await open(page, '#/assignment-chord')
+  await expect(student.items(page)).toHaveCount(listAssignmentItems(await publicLecture('assignment-chord')).length)
+})
+
+test('answers keep their meaning after a correction, and an answer without a choice is unfinished', async ({
+  page,
+}) => {
+  const [first, second, ...others] = items[QUESTION]?.keyStep.choices?.map(({ text }) => ({ text })) ?? []
+  const reworded = { text: 'A reworded choice', earlier_hashes: [fnv1aHash(first?.text ?? '')] }
+  const field = practice.fields(page).first()
+  await startAssignment(page)
+  await chooseAnswer(page, 0)
+  await solveProblem(page)
+  const entry = await field.inputValue()
+
+  await openLectureFile(page, correctCopy({ [QUESTION]: { choices: [second, reworded] }, [PROBLEM]: { at: '7' } }))
+  await openItem(page, QUESTION)
+  await expect(student.choices(page).nth(1)).toHaveAttribute('aria-pressed', 'true')
+  await openItem(page, PROBLEM)
+  await expect(field).toHaveValue(entry)
+  await student.useCurrentNumbers(page).click()
+  await expect(page.locator('[data-problem="chord-lookup/7"]')).toBeVisible()
+  await expect(field).toHaveValue('')
+  await student.useEarlierNumbers(page).click()
+  await expect(field).toHaveValue(entry)
+
+  await openLectureFile(page, correctCopy({ [QUESTION]: { choices: [second, ...others] } }))
+  await expect(student.items(page).nth(QUESTION)).toHaveText(student.status.chooseAgain)
+  await openItem(page, QUESTION)
+  await expect(student.removedChoice(page)).toBeVisible()
+})
+
+test('two tabs fill one problem and one task together, and an unreadable entry is unfinished', async ({
+  page,
+  context,
+}) => {
+  await startAssignment(page)
+  await openItem(page, PROBLEM)
+  const otherTab = await context.newPage()
+  await otherTab.goto(page.url())
+  await expect(practice.fields(otherTab)).toHaveCount(3)
+  await practice.fields(page).nth(0).fill('4')
+  await practice.fields(page).nth(1).fill('5')
+  await expect(practice.fields(otherTab).nth(1)).toHaveValue('5')
+  await practice.fields(otherTab).nth(2).fill('to do')
+  await expect(practice.fields(page).nth(2)).toHaveValue('to do')
+  await showStudentOverview(page)
+  await page.reload()
+  await expect(student.items(page).nth(PROBLEM)).toHaveText(student.status.unreadable)
+
+  for (const tab of [page, otherTab]) await openItem(tab, SETTING)
+  await student.settingValue(task.panel(page), '2').click()
+  await expect(student.settingValue(task.panel(otherTab), '2')).toHaveAttribute('aria-pressed', 'true')
+  await student.settingValue(task.panel(otherTab), '4').click()
+  await expect(task.solved(task.panel(page))).toBeVisible()
+
+  const [map, reduce] = ['(file, line) => { emit(line, 1) }', '(key, values) => { emit(key, 2) }']
+  for (const tab of [page, otherTab]) await openItem(tab, FUNCTIONS)
+  await task.code(task.panel(page), 'map').fill(map)
+  await expect(task.code(task.panel(otherTab), 'map')).toHaveText(map)
+  await task.code(task.panel(otherTab), 'reduce').fill(reduce)
+  await task.runFunctions(task.panel(otherTab)).click()
+  await expect(student.savedTask(page, 'missed')).toBeVisible()
+  const { answers } = JSON.parse(String((await handIn(page)).content))
+  expect(Object.values(answers)).toEqual([
+    { seed: expect.any(Number), entries: ['4', '5', 'to do'] },
+    { settings: { r: 4 } },
+    { functions: { map, reduce } },
+  ])
 })
 
 test('a student whose browser stores nothing is warned, and can still hand in', async ({ page }) => {

@@ -72,6 +72,25 @@ test('an assignment is not handed out while a task cannot be replayed', async ({
   await expect(assignmentEditor.refusal(page)).toBeHidden()
 })
 
+test('each copy of a code task has its own hidden input, and handing out asks for a missing one', async ({ page }) => {
+  const inputs = new Set<string>()
+  for (const _copy of ['first', 'second']) {
+    await open(page, '#/teach')
+    await handOut.editCopy(handOut.prepared(page, 'MapReduce')).click()
+    await editor.row(page, 'Count server errors').click()
+    await expect(assignmentEditor.hiddenInput(page)).toHaveValue(/ 500/)
+    inputs.add(await assignmentEditor.hiddenInput(page).inputValue())
+  }
+  expect(inputs.size).toBe(2)
+  await assignmentEditor.hiddenInput(page).fill('')
+  await assignmentEditor.handOut(page).click()
+  await expect(handOut.refusal(page)).toBeVisible()
+  await page.keyboard.press('Escape')
+  await assignmentEditor.generateInput(page).click()
+  await assignmentEditor.handOut(page).click()
+  await expect(handOut.copyLink(page)).toBeVisible()
+})
+
 test('a teacher records the sample solutions of own tasks on a run and on a page', async ({ page }) => {
   const createKeyStep = (at: string, path: string, equals: unknown) => ({
     id: `task-${at.replace(/\W/g, '')}`,

@@ -5,6 +5,7 @@ import { CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'
 import { exporting } from './locators/exporting.ts'
+import { live } from './locators/live.ts'
 import { mesos } from './locators/mesos.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
 import { question, study, task } from './locators/study.ts'
@@ -13,7 +14,7 @@ import { downloadExport } from './support/downloadExport.ts'
 import { findCollisions } from './support/findCollisions.ts'
 import { findHiddenContent } from './support/findHiddenContent.ts'
 import { findUnreadableActivity } from './support/findUnreadableActivity.ts'
-import { expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { delayRequests, expect, open, openAsUser, test, waitForPaint, waitUntilReady } from './support/fixtures.ts'
 import { headlinePattern } from './support/headlinePattern.ts'
 import { expectScreen, openLectureFile, pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
@@ -40,7 +41,7 @@ async function expectAboveFooter(page: Page, controls: Locator) {
       expect(y).toBeGreaterThanOrEqual(0)
       expect(y + height).toBeLessThanOrEqual(footer.y)
     }
-  }).toPass({ timeout: 5000 })
+  }).toPass()
 }
 
 /** Collects each text of the narration's live region, which a screen reader would speak. */
@@ -119,7 +120,6 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
 
 for (const id of CHAPTER_IDS) {
   test(`${id} can be presented, each task has its controls, and nothing collides`, async ({ page }) => {
-    test.slow()
     const file = await publicLecture(id)
     await page.setViewportSize({ width: 1280, height: 720 })
     await open(page, `#/${id}`)
@@ -152,7 +152,6 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
     test(`on a ${device}, ${id} can be studied by keyboard, each task is solved, and nothing collides or is hidden`, async ({
       page,
     }) => {
-      test.slow()
       await page.setViewportSize(viewport)
       const collisions: string[] = []
       const stops = await stopsOf(id)
@@ -187,15 +186,50 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
           }
         }
       })
-      // The practice problem was skipped.
-      await expect(study.result(page, stops.length - 1, stops.length)).toBeVisible()
-      await expect(study.finishedTick(page)).toHaveCount(stops.length - 1)
+      // The practice problem was skipped, and so were the goals of a live system without tasks.
+      const skipped = stops.filter(
+        ({ practice, page, beats }) => practice || (isLiveSystemPage(page) && !beats.some(({ task }) => task)),
+      )
+      await expect(study.result(page, stops.length - skipped.length, stops.length)).toBeVisible()
+      await expect(study.finishedTick(page)).toHaveCount(stops.length - skipped.length)
       expect(collisions).toEqual([])
-      await study.nextChapter(page).press('Enter')
-      await expect(page).not.toHaveURL(new RegExp(id))
+      await study.suggestion(page).press('Enter')
+      // The chapter continues at its last stop if that is still open, or else at the first skipped stop.
+      const next = skipped.find((stop) => stop === stops.at(-1)) ?? skipped[0]
+      await expect(page).toHaveURL(new RegExp(`#/${id}/study/${next.id}$`))
     })
   }
 }
+
+test('a problem that loads late does not take the focus from Skip', async ({ page }) => {
+  await open(page, '#/chapter-quorums/study/summary')
+  const release = await delayRequests(page, /PracticePage.*\.js/)
+  await study.next(study.footer(page)).press('Enter')
+  await expect(page).toHaveURL(/practice$/)
+  release()
+  await expect(page.locator('[data-problem]')).toBeVisible()
+  await waitForPaint(page)
+  await page.keyboard.press('Enter')
+  await expect(page).toHaveURL(/a-live-system$/)
+})
+
+test('a live system is finished when its goals are met, and the home page makes the same suggestion', async ({
+  page,
+}) => {
+  const { length } = await stopsOf('chapter-quorums')
+  await open(page, '#/chapter-quorums/study/a-live-system')
+  await study.next(study.footer(page)).click()
+  await expect(study.result(page, 0, length)).toBeVisible()
+  await open(page, '#/chapter-quorums/study/a-live-system')
+  await live.writeQuorum(page).fill('2')
+  await live.readQuorum(page).fill('4')
+  await expect(page.locator('[data-goal=met]')).toHaveCount(3)
+  await study.next(study.footer(page)).click()
+  await expect(study.result(page, 1, length)).toBeVisible()
+  const suggestion = await study.suggestion(page).innerText()
+  await open(page, '#/')
+  await expect(page.locator('[data-primary-action]')).toHaveText(suggestion)
+})
 
 test('after a chapter, a lesson that is loaded in the same tab opens at its first key step', async ({ page }) => {
   await open(page, '#/chapter-quorums/study/5')
@@ -236,7 +270,7 @@ test('a student edits map and reduce in a task, and sees errors, wrong results a
   await expect(task.errorInMap(panel)).toBeVisible()
   await run('map', "(file, line) => { for (const word of line.split(' ')) emit(word, file) }")
   await expect(task.stillAddsFeedback(panel)).toBeVisible()
-  await expect(task.metGoals(panel)).toHaveCount(1)
+  await expect(task.metGoals(panel)).toHaveCount(0)
   await expectNoViolations(page, 'a task with code')
   await run('reduce', '(key, values) => { emit(key, values) }')
   await expect(task.solved(panel)).toBeVisible()
@@ -405,6 +439,33 @@ const OWN = {
   ],
 }
 
+test('back at a question whose hands were counted, digits choose a screen, and the counts survive a reload', async ({
+  page,
+}) => {
+  await openLectureFile(page, OWN)
+  await lecture.start(page).click()
+  await expectScreen(page, 'Joining')
+  await page.keyboard.type('3\n')
+  await expect(question.phaseButton(page, 'Vote')).toBeVisible()
+  await page.keyboard.press('h')
+  await expect(question.hands(page, 'A', 1)).toBeFocused()
+  await page.keyboard.type('12')
+  await page.keyboard.press('ArrowRight')
+  await expectScreen(page, 'The join is complete')
+  await page.keyboard.press('ArrowLeft')
+  await expectScreen(page, 'Which node changes first?')
+  await page.keyboard.type('2\n')
+  await expectScreen(page, TEXT.claim)
+  await page.reload()
+  await expectScreen(page, TEXT.claim)
+  await page.keyboard.type('3\n')
+  await expect(question.phaseButton(page, 'Vote')).toBeVisible()
+  await page.keyboard.press('h')
+  await expect(question.hands(page, 'A', 1)).toHaveValue('12')
+  await page.keyboard.type('7')
+  await expect(question.hands(page, 'A', 1)).toHaveValue('7')
+})
+
 test('a presented question goes through two votes, and shows both histograms only with the answer', async ({
   page,
   context,
@@ -483,6 +544,7 @@ test('a vote hides the data race, and Page Down goes straight to the answer', as
 test('an export has the text, the image and the choices, and the answer in its notes', async ({ page }) => {
   await openLectureFile(page, OWN)
   await exporting.openButton(page).click()
+  await exporting.includeNotes(page).check()
   const html = String((await downloadExport(page, exporting.htmlFile)).content)
   for (const part of ['a &lt; b', PIXEL, 'Node 44', CHOICES[0].explanation]) expect(html).toContain(part)
   expect(html).not.toContain(MARKUP)

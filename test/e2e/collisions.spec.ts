@@ -104,7 +104,6 @@ test.describe(() => {
 for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: PHONE })) {
   for (const id of LECTURE_IDS) {
     test(`on a ${device}, one key shows every screen of ${id}, and nothing collides`, async ({ page }) => {
-      test.slow()
       const file = await publicLecture(id)
       await page.setViewportSize(viewport)
       await open(page, `#/${id}`)
@@ -118,7 +117,8 @@ for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: P
           await expectScreen(page, shown ? headlinePattern(shown.claim) : title)
           if (device === 'projector') {
             await expect(lecture.topicLine(page)).toContainText(shown ? `${title} · ${stops[stop].title}` : file.title)
-            if (stops[stop]?.text && shown.question) await expect(page.getByText(shown.question)).toBeVisible()
+            if (stops[stop]?.kind === 'text' && shown.question)
+              await expect(page.getByText(shown.question)).toBeVisible()
           }
           await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
           await waitUntilReady(page)

@@ -58,7 +58,7 @@ const test = base.extend<{ site: { url: string; deploy(createHandler?: typeof cr
     const folder = mkdtempSync(join(tmpdir(), 'clusterscope-next-'))
     writeNextVersion(folder)
     let answer = createStaticFileHandler(builtWebAppFolder)
-    const server = createServer((request, response) => void answer(request, response))
+    const server = createServer((request, response) => answer(request, response))
     await once(server.listen(0, '127.0.0.1'), 'listening')
     const deploy = (createHandler = createStaticFileHandler) => {
       answer = createHandler(folder)
@@ -80,8 +80,6 @@ test('a tab keeps its version of every file after another tab accepts an update,
   context,
   site,
 }) => {
-  // The browser caches the whole site twice, and the test then reads most files.
-  test.slow()
   await open(page, '#/chord/chord-join-50')
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
   const other = await context.newPage()

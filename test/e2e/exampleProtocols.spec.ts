@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
-import { EXAMPLE_SOURCES, readExampleSource } from '../../scripts/example-protocols/sources.ts'
+import { EXAMPLE_SOURCES, readExampleSource } from '../../src/protocols/custom/examples.ts'
+import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { publicText } from '../support/scenarios.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { protocolEditor as editor } from './locators/protocolEditor.ts'
@@ -57,4 +59,27 @@ test('a vote that is not durable breaks two-phase commit only when the search al
   await modelChecker.allowCrash(page).click()
   await expectCounterexampleToReplay(page)
   await expect(page.locator('[data-run-verdict]')).toHaveAttribute('data-run-verdict', 'violated')
+})
+
+test('the released code of an example has today’s figure in a link, a scenario file and a protocol file', async ({
+  page,
+}) => {
+  const source = JSON.parse(readFileSync('test/released/exampleProtocols.json', 'utf8'))['two-phase-commit.js']
+  const scenario = { schema: 'clusterscope/1', lab: 'custom', title: 'Stored', config: { source }, actions: [] }
+  // Only today's code has a view, which names the role of each node.
+  const role = page.locator('[data-figure]').getByText('Coordinator', { exact: true }).first()
+  await open(page, `#/custom/~${compressForUrl({ v: 2, scenario })}`)
+  await expect(role).toBeVisible()
+  for (const [name, text] of [
+    ['stored.json', JSON.stringify(scenario)],
+    ['stored.js', source],
+  ]) {
+    await open(page, '#/custom/custom-paxos/0')
+    await expect(role).toBeHidden()
+    await page
+      .locator('input[type="file"]')
+      .first()
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(text) })
+    await expect(role).toBeVisible()
+  }
 })

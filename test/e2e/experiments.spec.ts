@@ -62,7 +62,7 @@ test('a small experiment runs in a worker and produces numbers, a chart and down
     expect(name).toBe('chord-path-length-1.csv')
     expect(text).toBe(formatExperimentCsv(result))
     expect(result.series[0].points.reduce((sum, [, share]) => sum + share, 0)).toBeCloseTo(1, 9)
-    expect(text).toContain('"reference"')
+    expect(text).toContain(',reference,')
   })
 
   await test.step('the SVG file is well-formed and self-contained', async () => {
@@ -172,7 +172,6 @@ test('a long run keeps the page responsive, and stops when it is canceled or the
 })
 
 test('a run with 100,000 nodes finishes and keeps the page responsive', async ({ page }) => {
-  test.slow()
   await openExperiment(page, `${route}/nodes=100000&lookups=1000&bits=32&seed=1`)
   const frames = await countFrames(page)
   await ui.run(page).click()

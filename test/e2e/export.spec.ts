@@ -75,8 +75,10 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
   })
 
   await test.step('the key steps are exported as slides and a handout, and the page stays at its step', async () => {
+    await expect(exporting.includeNotes(page)).not.toBeChecked()
+    await exporting.includeNotes(page).check()
     const slides = await downloadExport(page, exporting.slides)
-    expect(slides.name).toBe('node-50-joins-the-ring.pptx')
+    expect(slides.name).toBe('node-50-joins-the-ring-with-notes.pptx')
     const parts = unzipSync(slides.content)
     expect(Object.keys(parts).filter((name) => /^ppt\/slides\/[^/]+\.xml$/.test(name))).toHaveLength(6)
     const textOf = (name: string) => Buffer.from(parts[name] ?? []).toString()
@@ -88,6 +90,7 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     expect(textOf('ppt/notesSlides/notesSlide2.xml')).toContain(`${question} ${notes}`)
     const countPages = async (button) =>
       (await PDFDocument.load((await downloadExport(page, button)).content)).getPageCount()
+    await exporting.includeNotes(page).uncheck()
     expect(await countPages(exporting.pdfSlides)).toBe(6)
     expect(await countPages(exporting.pdfHandout)).toBe(3)
     await expect(page.locator('html')).not.toHaveAttribute('data-mode')

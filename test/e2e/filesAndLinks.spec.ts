@@ -201,8 +201,8 @@ test('a link with a percent-encoded # opens the right step if the server respond
 test('a link that was damaged by email or chat still opens, and its URL is repaired', async ({ page }) => {
   for (const [damage, hash] of [
     ['a full stop and a bracket at the end', '#/chord/chord-join-50/8).'],
-    ['percent-encoding, twice', '#%252Fchord%252Fchord-join-50%252F8'],
-    ['a slash more', '#/chord//chord-join-50/8/'],
+    ['percent-encoding', '#%2Fchord%2Fchord-join-50%2F8'],
+    ['a slash at the end', '#/chord/chord-join-50/8/'],
   ] as const) {
     await test.step(damage, async () => {
       await page.goto(`./${hash}`)

@@ -17,8 +17,6 @@ const DESKTOPS = [
   { width: 1920, height: 1080 },
 ]
 const PHONE = { width: 390, height: 844 }
-/** A figure is laid out again after its box has changed size. */
-const LAYOUT = { timeout: 3000 }
 
 /** Waits until a run has been simulated, or a page has computed what it shows. */
 async function lessonReady(page: Page) {
@@ -62,7 +60,8 @@ for (const topic of COURSE_TOPICS) {
     for (const size of DESKTOPS) {
       await resize(page, size)
       const distinctShares = async () => [...new Set(await page.evaluate(keyObjectVisibility))]
-      const poll = expect.configure({ soft: true, ...LAYOUT }).poll
+      // A figure is laid out again after its box has changed size.
+      const poll = expect.configure({ soft: true }).poll
       await poll(distinctShares, `visible share of the key object at ${size.width} px`).toEqual([1])
       await poll(() => page.evaluate(findClippedPanes), `clipped panes at ${size.width} px`).toEqual([])
     }

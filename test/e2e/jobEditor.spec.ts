@@ -54,9 +54,7 @@ test('a repeated job computes two rounds of PageRank', async ({ page }) => {
   expect(Object.fromEntries(ranks)).toEqual({ p: '0.259740', q: '0.169427', r: '0.351823', s: '0.219010' })
 })
 
-test('Java code gets a link, and a job that sums text gets a warning whose button converts the text', async ({
-  page,
-}) => {
+test('Java code gets a link, and a job that sums text gets a warning until it converts the text', async ({ page }) => {
   await expect(job.mapField(page)).toBeVisible()
   await expect(jobEditor.streamingLink(page)).toBeHidden()
   await job.mapField(page).fill('import java.io.*;\npublic class Mapper {}')
@@ -66,12 +64,13 @@ test('Java code gets a link, and a job that sums text gets a warning whose butto
   await jobEditor.code(page, 'reduce').fill('(key, values) => values.reduce((a, b) => a + b, 0)')
   await enterOneFile(page, 'a 3\na 4')
   await job.runFunctions(page).click()
-  await expect(common.infoNotices(page)).toContainText('a 034')
+  await expect(common.infoNotices(page)).toContainText('"3"')
   const scenarioInUrl = () => new URL(page.url()).hash.split('/')[2]
   const unconverted = scenarioInUrl()
-  await jobEditor.convertTextValuesInNotice(page).click()
+  await openFunctions(page)
+  await jobEditor.convertsTextValues(page).check()
+  await job.runFunctions(page).click()
   await expect(common.infoNotices(page)).toBeHidden()
-  // The notice closes at once, but the URL changes only after the functions have run again.
   await expect.poll(scenarioInUrl).not.toBe(unconverted)
   await page.reload()
   await waitUntilReady(page)

@@ -67,7 +67,7 @@ test('shortcuts start playback and prediction, but not while the user types in a
   })
 })
 
-test('after a click on a parameter slider, the arrow keys still step the run', async ({ page }) => {
+test('after a click on a parameter slider, → moves the slider and Page Down steps the run', async ({ page }) => {
   await open(page, '#/quorum/quorum-put-at-3-get-at-3/5')
   await showPanel(page, 'State', 'Sizes')
   const slider = parameters.readQuorum(page)
@@ -75,8 +75,10 @@ test('after a click on a parameter slider, the arrow keys still step the run', a
   if (box === null) throw new Error('There is no slider')
   await page.mouse.click(box.x + 6, box.y + box.height / 2)
   await expect(slider).toHaveValue('1')
-  await pressTo(page, 'ArrowRight', 6)
+  await pressTo(page, 'PageDown', 6)
   await expect(slider).toHaveValue('1')
+  await page.keyboard.press('ArrowRight')
+  await expect(slider).toHaveValue('2')
 })
 
 test('P enters presenter mode, which shows the narration but not the next milestone, and Escape leaves it', async ({

@@ -122,7 +122,6 @@ async function showStep(page: Page, route: string, step: number) {
 
 for (const { lab } of labContents) {
   test(`runs of ${lab} fit every screen`, async ({ page }) => {
-    test.slow()
     const found: string[] = []
     for (const { place, steps } of sweptRuns.filter((run) => run.place.startsWith(`${lab}/`))) {
       for (const step of steps) {
@@ -140,7 +139,6 @@ for (const { lab } of labContents) {
 }
 
 test('embedded runs fit every frame', async ({ page }) => {
-  test.slow()
   const found: string[] = []
   for (const { place, steps } of sweptRuns) {
     const { title } = JSON.parse(readFileSync(`public/scenarios/${place.split('/')[1]}.json`, 'utf8'))

@@ -43,7 +43,6 @@ test('a lecture file is presented to its end and back, and the Back button retur
 test('every page keeps its headline if the key step spells the settings differently from the page', async ({
   page,
 }) => {
-  test.slow()
   const stops = Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS).map((path) => ({
     title: path,
     page: path,

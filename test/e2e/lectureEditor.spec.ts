@@ -18,7 +18,7 @@ import { lastStep } from './support/stepping.ts'
 
 test.use({
   fresh: true,
-  actionTimeout: 30_000,
+  actionTimeout: 120_000,
   viewport: { width: 1440, height: 900 },
   contextOptions: { reducedMotion: 'reduce' },
 })
@@ -66,7 +66,7 @@ const keyboard: Input = {
 }
 
 async function download(page: Page, start: () => Promise<void>): Promise<Buffer> {
-  const [file] = await Promise.all([page.waitForEvent('download', { timeout: 120_000 }), start()])
+  const [file] = await Promise.all([page.waitForEvent('download'), start()])
   return readFile(await file.path())
 }
 
@@ -103,7 +103,6 @@ for (const [name, input] of Object.entries({ mouse, keyboard })) {
     page,
     browser,
   }) => {
-    test.slow()
     await page.goto('./')
     await input.press(teachPage.open(page))
     await input.press(editor.newLectureItem(page))

@@ -4,6 +4,7 @@ import { LECTURE_SCREEN_LIMITS } from '../../src/engine/lecture/keyStepSchema.ts
 import { LECTURE_SCHEMA_VERSION } from '../../src/engine/lecture/lecture.ts'
 import { EXERCISE_PAGES } from '../../src/labs/topics.ts'
 import { checkLectureClaims } from '../../src/page-models/checkLecture.ts'
+import { readLectureText } from '../support/lectures.ts'
 import { publicText } from '../support/scenarios.ts'
 import { chordExercise, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
@@ -20,7 +21,7 @@ import { lastStep } from './support/stepping.ts'
 
 test.use({
   fresh: true,
-  actionTimeout: 30_000,
+  actionTimeout: 120_000,
   viewport: { width: 1366, height: 768 },
   contextOptions: { reducedMotion: 'reduce' },
 })
@@ -55,7 +56,6 @@ async function openStops(page: Page, ...stops: object[]) {
 test(`six stops with one's own numbers, a text screen and a question take at most ${MAX_ACTIONS} actions`, async ({
   page,
 }) => {
-  test.slow()
   let actions = 0
   const click = (control: Locator) => control.click().then(() => actions++)
   const fill = (field: Locator, text: string) => field.fill(text).then(() => actions++)
@@ -124,7 +124,7 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
   }
   expect(stops[6].beats[0].body.list).toHaveLength(2)
   expect(stops[7].beats[0].choices).toEqual(choices)
-  expect(await checkLectureClaims(lecture, undefined)).toEqual([])
+  expect(await checkLectureClaims(await readLectureText(JSON.stringify(lecture)), undefined)).toEqual([])
   await expect(editor.drawnThumbnails(page)).toHaveCount(6)
   await expectNoViolations(page, 'the form of a question')
   await editor.row(page, stops[0].title).click()

@@ -71,9 +71,9 @@ test('the HTML file presents the lecture from disk, with keys, touch and hidden 
   page,
   browser,
 }, testInfo) => {
-  test.slow()
   await openLectureExportDialog(page)
   const file = testInfo.outputPath('lecture.html')
+  await exporting.includeNotes(page).check()
   writeFileSync(file, (await downloadExport(page, exporting.htmlFile)).content)
 
   const context = await browser.newContext({ offline: true, hasTouch: true })
@@ -131,12 +131,12 @@ test('the HTML file presents the lecture from disk, with keys, touch and hidden 
 })
 
 test('the PowerPoint file has one slide for each screen, and opens in LibreOffice', async ({ page }, testInfo) => {
-  test.slow()
   await openLectureExportDialog(page)
   await expectNoViolations(page, 'the dialog')
   const readAppState = () =>
     page.evaluate(() => [location.href, history.length, Object.entries(localStorage), Object.entries(sessionStorage)])
   const before = await readAppState()
+  await exporting.includeNotes(page).check()
   const { content } = await downloadExport(page, exporting.slides)
   expect(await readAppState()).toEqual(before)
   await expect(page.locator('iframe')).toHaveCount(0)
@@ -169,7 +169,6 @@ test('the PowerPoint file has one slide for each screen, and opens in LibreOffic
 test('the PDF slides have one page for each screen, and the handout has notes only on request', async ({
   page,
 }, testInfo) => {
-  test.slow()
   await openLectureExportDialog(page)
   const save = async (name: string, button) => {
     writeFileSync(testInfo.outputPath(name), (await downloadExport(page, button)).content)
@@ -185,8 +184,36 @@ test('the PDF slides have one page for each screen, and the handout has notes on
   expect(forStudents).toContain(HEADLINES[4])
   expect(forStudents).not.toContain('Secret')
   expect(forStudents).toMatch(/^Test /m)
-  await exporting.notesInHandout(page).check()
+  await exporting.includeNotes(page).check()
   expect(await readHandout()).toContain(NOTES)
+})
+
+test('speaker notes are exported only on request, and the file name says so', async ({ page }) => {
+  const beats = [{ claim: 'Public', question: 'Why?', notes: 'SecretAnswer' }]
+  await openLectureExportDialog(page, {
+    ...LECTURE,
+    title: 'Week',
+    sections: [{ title: 'S', stops: [{ title: 'T', text: true, beats }] }],
+  })
+  const hasComments = async (content: Buffer) =>
+    (await PDFDocument.load(content)).getPages().some(({ node }) => (node.Annots()?.size() ?? 0) > 0)
+  const hasText = (content: Uint8Array) => Buffer.from(content).includes('SecretAnswer')
+  const hasTextInPart = (content: Buffer) => Object.values(unzipSync(content)).some(hasText)
+  const formats = [
+    [exporting.slides, 'week.pptx', hasTextInPart],
+    [exporting.pdfSlides, 'week.pdf', hasComments],
+    [exporting.htmlFile, 'week.html', hasText],
+    [exporting.appFile, 'week-app.html', hasText],
+  ] as const
+  expect(hasText((await downloadExport(page, exporting.lectureFile)).content)).toBe(true)
+  for (const isRequested of [false, true]) {
+    for (const [button, fileName, hasNotes] of formats) {
+      const { name, content } = await downloadExport(page, button)
+      expect(name).toBe(isRequested ? fileName.replace('.', '-with-notes.') : fileName)
+      expect(await hasNotes(content), name).toBe(isRequested)
+    }
+    await exporting.includeNotes(page).check()
+  }
 })
 
 test('an export that waits for a scenario can be canceled, and the dialog still works', async ({ page }) => {
@@ -211,7 +238,6 @@ test('an export that waits for a scenario can be canceled, and the dialog still 
 test('in PowerPoint, lists, choices and tasks are text, an answer follows its question, and an image keeps its colors', async ({
   page,
 }) => {
-  test.slow()
   // This gradient has 4,096 colors, far more than the palette of a figure.
   const png = new PNG({ width: 64, height: 64 })
   for (let i = 0; i < 64 * 64; i++) png.data.set([4 * (i % 64), 4 * (i >> 6), 90, 255], 4 * i)
@@ -267,11 +293,11 @@ test('in PowerPoint, lists, choices and tasks are text, an answer follows its qu
 })
 
 test('exports typeset formulas, and PowerPoint keeps the simple ones as text', async ({ page, browser }, testInfo) => {
-  test.slow()
   const body = { list: ['Takes $\\log_2 N$ hops', '$\\frac{N}{2}$'] }
   const beats = [{ claim: 'A quorum has *$\\frac{N+1}{2}$ nodes*.', notes: 'Say $\\sqrt{2}$.', body }]
   const sections = [{ title: 'Sizes', stops: [{ title: 'Quorums', text: true, beats }] }]
   await openLectureExportDialog(page, { ...LECTURE, formulas: true, sections })
+  await exporting.includeNotes(page).check()
   const parts = unzipSync((await downloadExport(page, exporting.slides)).content)
   const slide = strFromU8(parts['ppt/slides/slide2.xml'])
   expect(slide).toContain('<a:t>log</a:t>')

@@ -54,12 +54,11 @@ async function expectGermanWords(page: Page) {
   expect(cutOff, 'lines whose capitals lose their dots').toEqual([])
 }
 
-test('a German text gives the same words as Latin-1, as UTF-16 and when pasted, and an image file is rejected', async ({
+test('a German text gives the same words in UTF-8, in UTF-16 and when pasted, and Latin-1 is refused', async ({
   page,
 }) => {
   await open(page, '#/mapreduce/mapreduce-word-count/0')
-  await drop(page, 'latin-1.txt', GERMAN_FILES['latin-1.txt'])
-  await expect(notice(page, 'Windows-1252')).toBeVisible()
+  await drop(page, 'marked.txt', GERMAN_FILES['utf-8-with-mark.txt'])
   const splits = await expectGermanSplit(page)
   await expectGermanWords(page)
 
@@ -77,8 +76,8 @@ test('a German text gives the same words as Latin-1, as UTF-16 and when pasted, 
   await job.runText(page).click()
   expect(await expectGermanSplit(page)).toEqual(splits)
 
-  await drop(page, 'photo.jpg', Buffer.from('\xff\xd8\xff\xe0\0\x10JFIF', 'latin1'))
-  await expect(notice(page, /photo\.jpg.*JPEG/)).toBeVisible()
+  await drop(page, 'latin-1.txt', Buffer.from(GERMAN, 'latin1'))
+  await expect(notice(page, /latin-1\.txt.*UTF-8/)).toBeVisible()
 })
 
 test('the result page shows the reducer output of a custom job, and defaults to the text of the open run', async ({
@@ -124,20 +123,18 @@ test('a text too long to step through is counted on the result page, where its w
   await expect(page.locator('[data-split="0"]')).toContainText('=1+1')
   await page.goBack()
   await result.countAll(page).click()
-  await expect(common.narration(page)).toContainText(/again\D+340,000/, {
-    timeout: 60_000,
-  })
+  await expect(common.narration(page)).toContainText(/again\D+340,000/)
   await page.getByRole('searchbox').fill(word(3000))
   await result.word(page, word(3000)).click()
   await expect(common.narration(page)).toContainText(new RegExp(`${word(3000)}\\D+10\\b`))
-  await expect(page.locator('[data-holds="true"]')).toHaveCount(2, { timeout: 60_000 })
+  await expect(page.locator('[data-holds="true"]')).toHaveCount(2)
   await page.getByRole('searchbox').fill('')
   await result.wordsVerbatim(page).click()
   await result.alphabeticalOrder(page).click()
   const [download] = await Promise.all([page.waitForEvent('download'), result.downloadCsv(page).click()])
   const rows = readFileSync(await download.path(), 'utf8').split('\r\n')
   expect(rows[0]).toBe('\ufeffword,count')
-  expect(rows).toContain('"\'=1+1",1')
+  expect(rows).toContain("'=1+1,1")
   expect(rows).toContain(`${word(3)},10000`)
   expect(rows).toContain('"again,",170000')
 })

@@ -155,7 +155,7 @@ test('two-phase commit holds with two timeouts and one crash', async ({ page }) 
   const { protocol, scenario } = await modelOf('custom-two-phase-commit')
   const request = { scenario, step: 0, property: 'Agreement', bounds: { crashes: 1, timeouts: 2 } }
   const { states } = new CounterexampleSearch(protocol, request).runFor(Number.POSITIVE_INFINITY)
-  await expect(result).toContainText(states.toLocaleString('en'), { timeout: 30_000 })
+  await expect(result).toContainText(states.toLocaleString('en'))
   await expect(result).toHaveAttribute('data-outcome', 'holds')
 })
 

@@ -57,7 +57,6 @@ test('after one visit, the parts that load on demand work without a network', as
 })
 
 test('after one visit, lessons, lectures and chapters work without a network', async ({ page }, testInfo) => {
-  test.slow()
   await visitThenGoOffline(page)
 
   await test.step('the app loads and steps', async () => {
@@ -99,20 +98,18 @@ test('after one visit, lessons, lectures and chapters work without a network', a
 })
 
 test('at 1.6 Mbit/s, the app does not download itself', async ({ page, context }) => {
-  test.slow()
   // Like Firefox and Safari, this browser does not describe its connection.
   await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: undefined }))
   const link = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 }
   await (await context.newCDPSession(page)).send('Network.emulateNetworkConditions', link)
   await page.goto('./#/teach')
-  await expect(offline.status(page, 'metered')).toBeVisible({ timeout: 90_000 })
+  await expect(offline.status(page, 'metered')).toBeVisible()
 })
 
 test('on a metered connection, only the opened files are saved until the user asks for all', async ({
   page,
   context,
 }) => {
-  test.slow()
   await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
   const listSavedFiles = () =>
     page.evaluate(async () => {
@@ -136,7 +133,7 @@ test('on a metered connection, only the opened files are saved until the user as
 
   await test.step('after the download, another lab works offline in the same tab', async () => {
     await offline.download(page).click()
-    await expect(offline.status(page, 'ready')).toBeVisible({ timeout: 300_000 })
+    await expect(offline.status(page, 'ready')).toBeVisible({ timeout: 0 })
     await expect(updates.reload(page)).toHaveCount(0)
     await page.keyboard.press('Escape')
     await context.setOffline(true)

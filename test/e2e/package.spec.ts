@@ -79,7 +79,6 @@ test('the installed command runs a scenario that refers to a text file', () => {
 })
 
 test('a release has correct checksums, and its zip and the Teach page’s zip hold the whole site', async ({ page }) => {
-  test.slow()
   const name = `clusterscope-${node(program, '--version').trim()}`
   const site = join(root, 'dist')
   await writeReleaseFiles(site, folder)
@@ -201,7 +200,7 @@ test('a browser bundle of the library gives the same results as the command line
   // Vite only warns about a Node.js module, and other bundlers fail.
   expect(warnings.filter((message) => message.includes('externalized'))).toEqual([])
   const serveFile = createStaticFileHandler(join(folder, 'dist'))
-  const server = createServer((request, response) => void serveFile(request, response)).listen(0, '127.0.0.1')
+  const server = createServer(serveFile).listen(0, '127.0.0.1')
   await once(server, 'listening')
   try {
     await page.goto(`http://127.0.0.1:${server.address().port}/`)

@@ -111,9 +111,12 @@ test('a second try marks the wrong entries without revealing them, and does not 
   await fillIn(page, problem, [1])
   await practice.check(page).click()
   await expect(practice.secondTry(page)).toBeFocused()
+  // Another spelling of the same value does not use up the second try.
+  const respelled = `N${String(wrongValue(problem.parts[1]))} `
+  await practice.fields(page).nth(1).fill(respelled)
   await practice.checkAgain(page).click()
   await page.reload()
-  await expect(page.locator('[data-first-try=false] input')).toHaveValue(String(wrongValue(problem.parts[1])))
+  await expect(page.locator('[data-first-try=false] input')).toHaveValue(respelled)
   await expect(figure).toHaveText(unsolvedFigure)
   await expectNoViolations(page, 'second try')
   await fillIn(page, problem)
@@ -149,6 +152,55 @@ test('a mock exam keeps its answers, gives no feedback until it is submitted, an
   await expect(page.locator('[data-status=unanswered]')).toHaveCount(5)
   await practice.undoReset(page).click()
   await expect(page.locator('[data-exam-overview="1"]')).toBeVisible()
+})
+
+const EXAM = '#/practice/exam/453569/3/hdfs-placement/chord-fingers/chord-lookup'
+
+test('an exam shows how entries are read, and an unreadable entry stays unfinished', async ({ page }) => {
+  await openAsUser(page, EXAM)
+  await practice.startExam(page).click()
+  await fillIn(page, await shownProblem(page))
+  await practice.fields(page).nth(1).fill('28 MiB')
+  await expect(practice.fields(page).nth(1)).toHaveAccessibleDescription(practice.readAs('28 MB'))
+  await practice.fields(page).nth(1).fill('28 GB')
+  await expect(practice.readings(page).nth(1)).toContainText(practice.unreadable)
+  await practice.nextProblem(page).click()
+  await expect(practice.fields(page).nth(1)).toBeFocused()
+  await practice.examOverview(page).click()
+  await expect(page.locator('[data-exam-overview="0"] [data-status=unfinished]')).toHaveCount(1)
+  await practice.submitExam(page).click()
+  await practice.reviewExam(page).click()
+  await expect(practice.parts(page).nth(1)).toContainText('28 GB')
+})
+
+test('Back stays inside an exam, and two tabs keep their own problem and all entries', async ({ page, context }) => {
+  await openAsUser(page, EXAM)
+  await practice.startExam(page).click()
+  await practice.fields(page).nth(0).fill('5')
+  const other = await context.newPage()
+  await openAsUser(other, new URL(page.url()).hash)
+  await practice.nextProblem(page).click()
+  await expect(page.locator(`[data-problem^="${FINGERS}/"]`)).toBeVisible()
+  await practice.fields(other).nth(1).fill('28')
+  await page.goBack()
+  await expect(practice.fields(page).nth(0)).toHaveValue('5')
+  await expect(practice.fields(page).nth(1)).toHaveValue('28')
+  await page.goBack()
+  await expect(page.locator('[data-exam-overview]')).toBeVisible()
+})
+
+test('a double click does not press the button that appears next', async ({ page }) => {
+  await fillIn(page, await openProblem(page))
+  await practice.check(page).dblclick()
+  await expect(practice.marked(page)).toBeVisible()
+  await expect(page).toHaveURL(/4821$/)
+
+  await openAsUser(page, `${EXAM}/problem/1`)
+  await practice.fields(page).nth(0).fill('5')
+  await practice.examOverview(page).click()
+  await practice.submitExam(page).dblclick()
+  await expect(practice.retakeExam(page)).toBeVisible()
+  expect(new URL(page.url()).hash).toBe(EXAM)
 })
 
 test('"Show me" opens the first wrong hop of a lookup', async ({ page }) => {

@@ -45,7 +45,7 @@ test('a wrong guess is shown beside the right answer, and the quiz continues by 
   await expect(predict.nextQuestion(page)).toBeFocused()
   const saving = page.waitForEvent('download')
   await predict.saveResults(page).click()
-  expect(await readFile(await (await saving).path(), 'utf8')).toContain(`"${wrong.label}","${right.label}",0`)
+  expect(await readFile(await (await saving).path(), 'utf8')).toContain(`,${wrong.label},${right.label},0,`)
 
   await pressTo(page, 'ArrowRight', 12)
   await enterPresenterMode(page)
@@ -56,6 +56,13 @@ test('a wrong guess is shown beside the right answer, and the quiz continues by 
   const letter = await letters.filter({ hasText: label }).locator('kbd').innerText()
   await pressTo(page, letter.toLowerCase(), 15)
   await expectRightAnswer(page, label)
+
+  // The URL follows the step with a delay.
+  await expect(page).toHaveURL(/chord-join-50\/15\b/)
+  await page.reload()
+  await expectStep(page, 15)
+  await startTool(page, 'predict')
+  await expect(predict.score(page, 1, 2)).toBeVisible()
 })
 
 for (const [name, step] of [

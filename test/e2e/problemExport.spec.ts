@@ -105,12 +105,25 @@ test('a long export can be canceled', async ({ page }) => {
   expect(downloads).toEqual([])
 })
 
-test('each export starts from its own large seed, which the answer key records', async ({ page }) => {
+test('an answer key that is exported later fits the last worksheet, and both show the seed', async ({ page }) => {
   await openDialog(page, 'html')
+  await problemExport.count(page).fill('2')
   const seed = await problemExport.firstSeed(page).inputValue()
   expect(Number(seed)).toBeGreaterThanOrEqual(1e9)
-  expect(String((await downloadExport(page, problemExport.downloadKey)).content)).toContain(seed)
-  await page.keyboard.press('Escape')
+  expect(String((await downloadExport(page, problemExport.download)).content)).toContain(`Seed ${seed}`)
+  await page.reload()
   await teachPage.exportProblems(page).click()
+  const key = String((await downloadExport(page, problemExport.downloadKey)).content)
+  const types = PROBLEM_TYPES.filter(({ id }) => id === 'chord-fingers')
+  const groups = await generateProblemVariants({ types, count: 2, firstSeed: Number(seed) })
+  expect(key).toBe(QUIZ_FORMATS['answer-key'].write(groups))
+  expect(key).toContain(`Seed ${seed}`)
+
+  // Students know the worksheet's seed, so a quiz must not use it.
+  await problemExport.formats.moodle(page).click()
+  await expect(problemExport.firstSeed(page)).not.toHaveValue(seed)
+  await problemExport.formats.html(page).click()
+  await expect(problemExport.firstSeed(page)).toHaveValue(seed)
+  await problemExport.newSeed(page).click()
   await expect(problemExport.firstSeed(page)).not.toHaveValue(seed)
 })

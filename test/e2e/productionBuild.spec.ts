@@ -65,8 +65,8 @@ test.describe('on a first visit', () => {
 
   // One misplaced module can make a page load a whole chunk, such as another lab or the PDF library.
   for (const [route, limit_kB] of [
-    ['#/', 230],
-    ['#/quorum/quorum-put-k14', 450],
+    ['#/', 285],
+    ['#/quorum/quorum-put-k14', 560],
   ] as const) {
     test(`${route} loads at most ${limit_kB} kB of gzipped JavaScript in all`, async ({ page }) => {
       const responses: Response[] = []

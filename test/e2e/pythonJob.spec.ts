@@ -11,7 +11,6 @@ test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1920,
 
 const WORD_COUNT = STREAMING_COURSE_JOBS.find(({ name }) => name === 'word count in python')
 const JOIN = STREAMING_COURSE_JOBS.find(({ name }) => name === 'join in python')
-const UNTIL_PYTHON_HAS_RUN = { timeout: 60_000 }
 
 async function drop(target: Locator, texts: Record<string, string>) {
   const dataTransfer = await target.page().evaluateHandle((entries) => {
@@ -47,7 +46,7 @@ test('a pasted word count runs in six actions, and its link replays without Pyth
     () => pythonJob.run(page).click(),
   ]
   for (const action of actions) await action()
-  await expect(jobEditor.dialog(page)).toBeHidden(UNTIL_PYTHON_HAS_RUN)
+  await expect(jobEditor.dialog(page)).toBeHidden()
   const counts = 'count 3,these 2,words 2,and 1,them 2,again 1,are 1,few 1,so 1,well 1'.replaceAll(' ', '\t').split(',')
   await expectOutputLines(page, counts)
 
@@ -61,7 +60,7 @@ test('a pasted word count runs in six actions, and its link replays without Pyth
   await expect(async () => {
     await page.keyboard.press('ArrowRight')
     await expect(pythonJob.runningScript(page)).toHaveText('mapper.py', { timeout: 500 })
-  }).toPass({ intervals: [0], timeout: 30_000 })
+  }).toPass({ intervals: [0] })
   const worker = await job.task(page, 'm0').getAttribute('data-node')
   await jobActions.crash.perform(page, { node: worker })
   await expectOutputLines(page, counts)
@@ -73,7 +72,7 @@ test('dropped scripts and input files run at once, and a corrected script runs a
   await open(page, '#/chord/chord-lookup-37')
   const mapper = `\ufeff${JOIN.scripts['mapper.py'].replaceAll('\n', '\r\n')}`
   await drop(page.locator('body'), { ...JOIN.input, 'mapper.py': mapper, 'reducer.py': 'import sys\nprint "x"' })
-  await expect(jobEditor.errorLine(page, 'reducer')).toHaveText('print "x"', UNTIL_PYTHON_HAS_RUN)
+  await expect(jobEditor.errorLine(page, 'reducer')).toHaveText('print "x"')
   await expect(jobEditor.error(page)).toContainText(/2:.*\(…\)/)
   await expectNoViolations(page)
 
@@ -84,7 +83,7 @@ test('dropped scripts and input files run at once, and a corrected script runs a
   await pythonJob.options(page).fill(`-D stream.num.map.output.key.fields=2 \\
     -D mapreduce.partition.keypartitioner.options=-k1,1 -partitioner KeyFieldBasedPartitioner`)
   await pythonJob.run(page).click()
-  await expect(jobEditor.dialog(page)).toBeHidden(UNTIL_PYTHON_HAS_RUN)
+  await expect(jobEditor.dialog(page)).toBeHidden()
   await expect(job.split(page, 0)).toContainText('orders.csv')
   await expectOutputLines(page, JOIN.expected)
 })
@@ -95,7 +94,7 @@ test('a dropped mrjob program waits for its arguments, and then runs', async ({ 
   await pythonJob.programArguments(page).fill('--least 2 --skip skip.txt')
   await expectNoViolations(page)
   await pythonJob.runProgram(page).click()
-  await expect(jobEditor.dialog(page)).toBeHidden(UNTIL_PYTHON_HAS_RUN)
+  await expect(jobEditor.dialog(page)).toBeHidden()
   await expectOutputLines(page, ['ash,3', 'fir,2'])
 })
 

@@ -43,7 +43,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   await expect(sliderScreen.answers(page)).toHaveText(['Yes', '1', '2', '2nd', '1st', 'No'])
   await expect(sliderScreen.rule(page)).toHaveAttribute('data-holds', 'false')
   await sliderScreen.watch(page).click()
-  await expect(page.locator('[data-trouble="stale"]')).toBeVisible({ timeout: 30_000 })
+  await expect(page.locator('[data-trouble="stale"]')).toBeVisible()
   await expect(quorum.node(page, 'N3')).toHaveAttribute('data-value', 'v1')
 
   await test.step('after returning to the sliders, the keyboard moves a clicked slider and the table selection', async () => {
@@ -91,8 +91,6 @@ test('the W and R sliders decide whether a read is stale', async ({ page }) => {
   await open(page, '#/quorum/quorum-stale-read')
   await showSizes(page)
   await quorum.rSlider(page).fill('4')
-  // After a click, the arrow keys step through the run. They move a slider that was reached with the Tab key.
-  await quorum.wSlider(page).press('Tab')
   await quorum.rSlider(page).press('ArrowRight')
   await expect(quorum.guarantee(page)).toContainText('1 + 5 > 5')
   await expectFresh(true)

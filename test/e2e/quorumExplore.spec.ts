@@ -162,9 +162,25 @@ test('a click on the map shows what W = 2 and R = 4 gains and loses, and the sim
   await expect(sliderScreen.answers(page)).toHaveText(['No', '3', '1', '2nd', '4th', 'Yes'])
   await quorum.sizesCell(page, 2, 2).click()
   await sliderScreen.watch(page).click()
-  await expect(quorum.node(page, 'reader')).toHaveAttribute('data-outcome', /v1/, { timeout: 40_000 })
+  await expect(quorum.node(page, 'reader')).toHaveAttribute('data-outcome', /v1/)
   await page.goBack()
   await expect(page.locator('[data-choice]')).toHaveAttribute('data-choice', /^n=5&w=2&r=2/)
+})
+
+test('in the lesson, a clicked slider keeps the arrow keys, and Back returns from the run to the same sizes', async ({
+  page,
+}) => {
+  await open(page, '#/quorum/quorum-sliders')
+  await sliderScreen.slider(page, 'N').fill('5')
+  await sliderScreen.watch(page).click()
+  await expect(page).toHaveURL(/~[^/]+\/[1-9]/)
+  await page.goBack()
+  await expect(sliderScreen.slider(page, 'N')).toHaveValue('5')
+  await sliderScreen.details(page).click()
+  const lostDisks = page.locator('details input[type=range]').first()
+  await lostDisks.click({ position: { x: 2, y: 8 } })
+  await page.keyboard.press('ArrowRight')
+  await expect(lostDisks).toHaveValue('1')
 })
 
 test('the chapter hides the costs, because its next question asks about them', async ({ page }) => {

@@ -14,9 +14,7 @@ test('a job with user-defined functions can be model checked, and the page stays
   const model = await modelOf('mapreduce-average')
   await showInvariants(page)
   await modelChecker.check(page, labelOf(model, 'EachSplitCountedOnce')).click()
-  await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', /holds|bounded/, {
-    timeout: 60_000,
-  })
+  await expect(modelChecker.result(page)).toHaveAttribute('data-outcome', /holds|bounded/)
   await modelChecker.back(page).click()
 
   await openFunctions(page)
@@ -29,7 +27,7 @@ test('a job with user-defined functions can be model checked, and the page stays
   const reasons = (['work', 'time'] as const).map((limit) =>
     formatFunctionFailureReason({ kind: 'functionStopped', name: 'map', line: null, limit }),
   )
-  await expect(jobEditor.error(page)).toContainText(new RegExp(reasons.join('|')), { timeout: 30_000 })
+  await expect(jobEditor.error(page)).toContainText(new RegExp(reasons.join('|')))
 })
 
 test('a function that calls fetch fails in the editor', async ({ page }) => {

@@ -16,7 +16,6 @@ test('from the disk, the single file exports a lecture, opens the speaker view a
   page,
   context,
 }) => {
-  test.slow()
   // A course platform may add such a query. It must not turn on a mode of the app.
   await page.goto(`${pathToFileURL(resolve('dist/clusterscope.html')).href}?embed=1&preview=7`)
   await waitUntilReady(page)

@@ -30,7 +30,7 @@ async function expectFinalResults(page: Page, results: string[]) {
   await expect(async () => {
     await page.keyboard.press('End')
     await expect(sparkPanes.results(page)).toHaveText(results, { timeout: 1000 })
-  }).toPass({ timeout: 30_000 })
+  }).toPass()
 }
 
 test('the comparison follows the cache switch, and disappears with another program', async ({ page }) => {
@@ -144,11 +144,11 @@ test('a word count of 2 MB shows its progress, can be canceled, and reads its fi
   await programEditor.code(page).fill(`sc.textFile('my users.txt', 8).flatMap((line) => line.split(' '))
 .map((word) => [word, 1]).reduceByKey((a, b) => a + b).values().reduce((a, b) => a + b)`)
   await programEditor.run(page).click()
-  await expect(programEditor.progress(page)).toBeVisible({ timeout: 30_000 })
+  await expect(programEditor.progress(page)).toBeVisible()
   await programEditor.cancel(page).click()
   await expect.poll(() => page.workers().length).toBe(0)
   await programEditor.run(page).click()
-  await expect(programEditor.dialog(page)).toBeHidden({ timeout: 90_000 })
+  await expect(programEditor.dialog(page)).toBeHidden()
   await expectFinalResults(page, ['490000'])
 })
 
@@ -183,7 +183,7 @@ print(lines.filter(lambda s: 'ERROR' in s).count(), 'errors')`
 test('pasted Python runs once, and its link replays without Python', async ({ page }) => {
   await open(page, LAZY)
   await runProgram(page, `${PYSPARK}\nopen('answer.txt', 'w').write('42')\nlines.toDF()`)
-  await expect(programEditor.errorLine(page)).toHaveText('lines.toDF()', { timeout: 60_000 })
+  await expect(programEditor.errorLine(page)).toHaveText('lines.toDF()')
   await expect(sparkPanes.output(page)).toHaveText('3 errors')
   await expect(sparkPanes.writtenFile(page, 'answer.txt')).toHaveText('42')
   await expect(programEditor.arguments(page)).toHaveValue('log.txt')
@@ -191,7 +191,7 @@ test('pasted Python runs once, and its link replays without Python', async ({ pa
   await programEditor.filePicker(page).setInputFiles({ name: 'a.py', mimeType: '', buffer: Buffer.from(PYSPARK) })
   await expect(programEditor.code(page)).not.toContainText('toDF')
   await programEditor.run(page).click()
-  await expect(page).not.toHaveURL(/spark-lazy/, { timeout: 60_000 })
+  await expect(page).not.toHaveURL(/spark-lazy/)
 
   const downloads = listPythonDownloads(page)
   await page.reload()

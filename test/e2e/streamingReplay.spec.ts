@@ -90,7 +90,7 @@ test('--open serves a recorded job, which survives a crash and can follow a key'
       printed += text
     })
     const findUrl = () => /http:\/\/127\.0\.0\.1:\d+\/\S+(?=\n)/.exec(printed)?.[0]
-    await expect.poll(findUrl, { timeout: 30_000 }).toBeDefined()
+    await expect.poll(findUrl).toBeDefined()
     const files = readPartFiles()
     rmSync(folder, { recursive: true })
     await page.goto(findUrl())

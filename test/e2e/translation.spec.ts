@@ -25,7 +25,7 @@ import { lastStep } from './support/stepping.ts'
 import { findTranslationProblems, imitateTranslation } from './support/translation.ts'
 
 // The browser's page translation must cause no error and leave no stale text. The fixture `watch` reports the errors.
-test.use({ actionTimeout: 30_000, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ actionTimeout: 120_000, contextOptions: { reducedMotion: 'reduce' } })
 
 const MAX_PRESSES = 9
 
@@ -112,7 +112,7 @@ test('a translated chapter can be studied to its end', async ({ page }) => {
       }
     }
   })
-  await expect(study.nextChapter(page)).toBeVisible()
+  await expect(study.suggestion(page)).toBeVisible()
   await expectCurrentText(page)
 })
 

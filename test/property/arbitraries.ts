@@ -162,7 +162,7 @@ function chordActions(
     if (verb < 83) {
       present.delete(node)
       crashed.add(node)
-      return { do: c % 2 === 0 ? 'fail' : 'crash', node }
+      return { do: 'crash', node }
     }
     if (verb < 88) {
       const down = [...crashed]
@@ -378,7 +378,7 @@ export const ringsWithFailedNodes: fc.Arbitrary<Scenario> = fc
     const actions: Document[] = dying.flatMap((n) => {
       if (live.length < 2) return []
       const [node] = live.splice(n % live.length, 1)
-      return [{ do: 'fail', node }]
+      return [{ do: 'crash', node }]
     })
     for (const [from, key] of lookups) actions.push({ do: 'lookup', from: pick(live, from), key: key % 2 ** ring.bits })
     return read({ ...documentOf(ring, actions, version), seed })

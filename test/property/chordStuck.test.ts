@@ -6,7 +6,7 @@ import { chordResult, chordScenario } from '../support/scenarios.ts'
 const NODES = [4, 15, 32, 44]
 const node = fc.constantFrom(...NODES)
 const event: fc.Arbitrary<readonly ScenarioAction[]> = fc.oneof(
-  node.map((id) => [{ do: 'fail', node: id }]),
+  node.map((id) => [{ do: 'crash', node: id }]),
   fc.constant([{ do: 'failPart', percent: 50, seed: 2 }]),
   fc.constant([{ do: 'leave', node: 20 }]),
   fc.constant([{ do: 'join', node: 50, via: 8 }]),
@@ -41,7 +41,7 @@ test('Chord: the remedy for a large ring, which is offered without a trial run, 
   tags: ['slow'],
 }, () => {
   const fault = fc.oneof(
-    fc.constantFrom({ do: 'fail', node: 100 }, { do: 'join', node: 101, via: 1000 }),
+    fc.constantFrom({ do: 'crash', node: 100 }, { do: 'join', node: 101, via: 1000 }),
     fc.record({
       do: fc.constant('failPart'),
       percent: fc.constantFrom(5, 40),
@@ -69,7 +69,7 @@ test.each([
   'Chord, paper variant, successor lists of %i: a join in front of a failed node is reported as stuck, and the remedy completes it',
   (successors, remedy) => {
     const actions = [
-      { do: 'fail', node: 40 },
+      { do: 'crash', node: 40 },
       { do: 'join', node: 30, via: 1 },
     ]
     const resultOf = (all) =>

@@ -88,7 +88,7 @@ describe.each([
             event: undefined,
             branches: tree.origins,
             branch,
-            usesV1Numbering: tree.origins.length === 0 && source.builtIn !== undefined,
+            version: tree.origins.length === 0 && source.builtIn !== undefined ? undefined : 2,
           },
         })
       }),

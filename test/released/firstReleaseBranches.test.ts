@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { formatMigratedAction, migrateLegacyUserActions } from '../../src/upgrade/migrateBranch.ts'
+import { upgradeScenarioDocument } from '../../src/upgrade/upgradeDocument.ts'
 import { read, recorded, withPublicFiles } from '../support/scenarios.ts'
 import { folder } from './support.ts'
 
@@ -13,7 +14,9 @@ const branches = readJson(new URL('./e3e8da9-branches.json', import.meta.url))
 
 function branchOf(name, actions, change = {}) {
   const document = readJson(new URL(`${name}.json`, folder))
-  return withPublicFiles(read({ ...document, ...change, actions: [...document.actions, ...actions] }))
+  return withPublicFiles(
+    read(upgradeScenarioDocument({ ...document, ...change, actions: [...document.actions, ...actions] })),
+  )
 }
 
 const DROP = { do: 'drop', message: 157, at_step: 115 }

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { remapUserActionsByEventName } from '../../src/engine/run/realignActions.ts'
-import { parseScenario } from '../../src/engine/scenario/parseScenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
+import { parseScenario } from '../support/parseScenario.ts'
 import { withPublicFiles } from '../support/scenarios.ts'
 
 /** Files named `c050a76-*` were stored with that release, the others with release e3e8da9. */

@@ -1,7 +1,10 @@
+import { readFileSync } from 'node:fs'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { loadScenarioFromText } from '../../src/cli/portable/loadScenario.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
+import { loadStopScenario } from '../../src/library/loadLecture.ts'
+import { loadScenarioFromText } from '../../src/library/loadScenario.ts'
 import { readLecture } from '../../src/loading/readLecture.ts'
+import { runsSameScenarioAsLectureStop } from '../../src/store/player/lectureKeySteps.ts'
 import { upgradeKeySteps } from '../../src/upgrade/upgradeFile.ts'
 import { chordScenario, publicScenario, publicScenarioNames, publicText } from '../support/scenarios.ts'
 import { get, put, quorumScenario } from '../unit/protocols/quorum/support.ts'
@@ -55,6 +58,39 @@ describe('a label of the first release', () => {
     })
     const [builtIn, own] = lecture.sections[0].stops
     expect([builtIn, own, own.scenario].flatMap(positionsOf)).toEqual(Array(3).fill('adopt(58, 50)'))
+  })
+})
+
+describe('a stop of a lecture', () => {
+  const readWithStop = (stop, loadScenario) => {
+    const sections = [{ title: 'Section', stops: [{ title: 'Stop', ...stop }] }]
+    const file = { schema: 'clusterscope-lecture/1', title: 'Old', sections }
+    return readLecture(JSON.stringify(file), { scenarios: ['chord-join-50'], loadScenario })
+  }
+
+  test('stays as written and gets a warning if its upgrade fails', async () => {
+    const stop = { scenario: 'chord-join-50', beats: keySteps('58 adopts 50') }
+    const { lecture, warnings } = await readWithStop(stop, () => Promise.reject(new Error('No connection.')))
+    expect(positionsOf(lecture.sections[0].stops[0])).toEqual(['58 adopts 50'])
+    expect(warnings).toMatchObject([{ path: 'sections[0].stops[0]', text: expect.stringContaining('No connection.') }])
+  })
+
+  const readReleased = (name: string) => JSON.parse(readFileSync(new URL(name, import.meta.url), 'utf8'))
+  const wordCount = readReleased('scenarios/mapreduce-word-count.json')
+  const source = readReleased('exampleProtocols.json')['gossip.js']
+
+  test.each([
+    [
+      'an action of the first release',
+      { ...wordCount, actions: [...wordCount.actions, { do: 'drop', message: 157, at_step: 115 }] },
+    ],
+    ['a released example', { schema: 'clusterscope/1', lab: 'custom', title: 'Old', config: { source }, actions: [] }],
+  ])('with %s matches its opened run', { tags: ['slow'] }, async (_, scenario) => {
+    vi.spyOn(console, 'error').mockImplementation(() => {})
+    const { lecture } = await readWithStop({ scenario, beats: keySteps('end') }, loadStopScenario)
+    const [stop] = lecture.sections[0].stops
+    const run = { source: {}, scenario: await loadStopScenario(stop.scenario) }
+    expect(runsSameScenarioAsLectureStop(run, stop)).toBe(true)
   })
 })
 

@@ -9,5 +9,4 @@ export const GERMAN_FILES = {
   'utf-8.txt': Buffer.from(GERMAN),
   'utf-8-with-mark.txt': Buffer.from(`\ufeff${GERMAN}`),
   'utf-16.txt': Buffer.from(`\ufeff${GERMAN}`, 'utf16le'),
-  'latin-1.txt': Buffer.from(GERMAN, 'latin1'),
 } as const

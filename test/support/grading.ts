@@ -1,18 +1,20 @@
 import { gradeHandIns } from '../../src/assignments/grade.ts'
-import { HAND_IN_SCHEMA_VERSION } from '../../src/assignments/handIn.ts'
-import { loadStopScenario } from '../../src/cli/portable/loadLecture.ts'
+import { HAND_IN_SCHEMA_VERSION } from '../../src/engine/lecture/handIn.ts'
 import type { LectureDocument, LectureStop } from '../../src/engine/lecture/lecture.ts'
 import type { LectureKeyStep, LectureTask } from '../../src/engine/lecture/lectureKeyStep.ts'
+import { loadStopScenario } from '../../src/library/loadLecture.ts'
+import { withKinds } from '../../src/loading/screenKinds.ts'
 import { CHAPTER_IDS, publicLecture } from './lectures.ts'
 
 export const LOADING = { loadScenario: loadStopScenario }
 
+/** Accepts loaded stops, and stops as a file has them. */
 export const createAssignment = (...stops: LectureStop[]): LectureDocument => ({
   schema: 'clusterscope-lecture/1',
   id: 'homework',
   title: 'Homework',
   assignment: {},
-  sections: [{ id: 'section', title: 'Section', stops }],
+  sections: [{ id: 'section', title: 'Section', stops: stops.map((stop) => (stop.kind ? stop : withKinds(stop))) }],
 })
 
 export const formatHandIn = (student: string, answers: object, fields: object = {}): string =>

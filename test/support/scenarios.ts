@@ -8,12 +8,12 @@ import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { formatErrorLines } from '../../src/engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
-import { parseScenario } from '../../src/engine/scenario/parseScenario.ts'
 import { type Scenario, withScenarioFiles } from '../../src/engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../src/narration/chord/protocol.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
 import type { ChordState } from '../../src/protocols/chord/messages.ts'
 import { loadMapReduceSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
+import { parseScenario } from './parseScenario.ts'
 
 // Some scenarios define their own functions, so load the interpreter first, as the page does.
 await loadMapReduceSandbox()

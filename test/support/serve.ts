@@ -10,5 +10,5 @@ const answer = createStaticFileHandler(builtWebAppFolder)
 createServer((request, response) => {
   const isInside = request.url?.startsWith(path)
   request.url = isInside ? request.url?.slice(path.length - 1) : '/outside'
-  void answer(request, response)
+  answer(request, response)
 }).listen(Number(port), '127.0.0.1')

@@ -1,5 +1,5 @@
-import { parseScenario } from '../../src/engine/scenario/parseScenario.ts'
 import { scenarioFormats } from '../../src/narration/registry.ts'
+import { parseScenario } from './parseScenario.ts'
 
 /** The fields of a document that fail validation, without the wording of the errors. */
 export function validationErrorPaths(document: unknown): string[] {

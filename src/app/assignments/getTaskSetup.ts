@@ -6,7 +6,7 @@ import { loadScenarioOfLectureStop } from '../lecture/loadScenarioOfLectureStop.
 const getSetupsOfStop = cacheByIdentity(() => new Map<string, Promise<TaskSetup>>())
 
 /** Loads a task's setup once, because loading simulates the task's run. */
-export const getTaskSetup = (item: AssignmentItem): Promise<TaskSetup> =>
+export const getTaskSetup = (item: AssignmentItem<'task'>): Promise<TaskSetup> =>
   getOrCompute(getSetupsOfStop(item.stop), item.id, () =>
     loadTaskSetup(item, { loadScenario: loadScenarioOfLectureStop }),
   )

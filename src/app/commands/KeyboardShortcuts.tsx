@@ -1,13 +1,26 @@
 import { useEffect } from 'react'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
-import { findCommandForKeyEvent, trackPointerOrKeyboardUse, wouldMoveSlider } from './keyEvents.ts'
+import {
+  findCommandForKeyEvent,
+  isRemoteKeyOnControl,
+  trackPointerOrKeyboardUse,
+  wouldMoveSlider,
+} from './keyEvents.ts'
 
 /** Installs the global keyboard shortcuts. Render it once per page. */
 export function KeyboardShortcuts() {
   useEffect(trackPointerOrKeyboardUse, [])
   useEffect(() => listenToWindow({ keydown: handleKeyDown }), [])
+  useEffect(() => listenToWindow({ keydown: takeRemoteKeyFromControl }, { capture: true }), [])
   return null
+}
+
+/** A chart or grid handles its own keys before they reach the window. */
+function takeRemoteKeyFromControl(event: KeyboardEvent): void {
+  if (!isRemoteKeyOnControl(event)) return
+  event.stopPropagation()
+  handleKeyDown(event)
 }
 
 function handleKeyDown(event: KeyboardEvent): void {

@@ -1,13 +1,13 @@
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { usePreferences } from '../../store/preferences.ts'
-import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import { mainView } from '../../store/view.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { type AppCommand, isRunActive } from './appCommand.ts'
 import { commandsWithShortcuts } from './keyCommands.ts'
 
 /**
- * True after a pointer press, and false after Tab. After a pointer press, Space and the arrow keys control the run even
- * though the clicked control still has the focus. After Tab, they control the focused element.
+ * True after a pointer press, and false after Tab. After a pointer press, Space and the keys of a presentation remote
+ * control the run even though the clicked control still has the focus. After Tab, they control the focused element.
  */
 let wasPointerUsedLast = false
 
@@ -118,38 +118,46 @@ export function isTyping(target: EventTarget | null): boolean {
 const SPACE_ACTIVATED_SELECTOR =
   'button, summary, input, [role=button], [role=checkbox], [role=radio], [role=switch], [role=tab], [role=option], [role=menuitem]'
 
+/** The controls whose value the keys change. The timeline's slider is not one of them. */
+const VALUE_CONTROL_SELECTOR = 'input[type=range][data-own-keys], [role=slider], [role=grid], [role=grid] *'
+
 /** Returns whether the focused control handles this key itself. */
 function isHandledByControl({ key, target }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false
   if (key === ' ')
-    return !wasPointerUsedLast && target.closest(SPACE_ACTIVATED_SELECTOR) !== null && !isSteppingSlider(target)
-  if (target.matches('input[type=range]')) return !isSteppingSlider(target) && SLIDER_KEYS.includes(key)
+    return !wasPointerUsedLast && target.closest(SPACE_ACTIVATED_SELECTOR) !== null && !isTimeline(target)
+  if (target.matches(VALUE_CONTROL_SELECTOR)) return SLIDER_KEYS.includes(key) && !isFromRemote(key)
   return key.startsWith('Arrow') && target.matches('input[type=radio]')
 }
 
 /**
- * Returns whether the element is a slider on which the arrow keys step through the run instead of moving the slider.
- *
- * This is always true for the timeline slider. For a parameter slider (marked with `data-own-keys`), it is true only if
- * a run is open and the user last used the pointer instead of the Tab key. In self-study mode, the slider is the
- * student's task, so it keeps its keys.
+ * A lecturer who has clicked a control goes on with a presentation remote, which cannot move the focus. Remotes send
+ * Page Up and Page Down, or else the left and right arrows.
  */
-function isSteppingSlider(target: EventTarget | null): boolean {
-  if (!(target instanceof Element) || !target.matches('input[type=range]')) return false
-  const { isStudying } = useCurrentLectureStopStore.getState()
-  return !target.matches('[data-own-keys]') || (wasPointerUsedLast && isRunActive() && !isStudying)
+function isFromRemote(key: string): boolean {
+  const isRemoteKey = mainView.getState().presenting
+    ? /^(Page|ArrowLeft|ArrowRight)/.test(key)
+    : key.startsWith('Page') && isRunActive()
+  return wasPointerUsedLast && isRemoteKey
 }
+
+export const isRemoteKeyOnControl = ({ key, target }: KeyboardEvent): boolean =>
+  target instanceof Element && target.matches(VALUE_CONTROL_SELECTOR) && isFromRemote(key) && !isDialogOpen()
+
+const isTimeline = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.matches('input[type=range]:not([data-own-keys])')
 
 const SLIDER_KEYS = ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'ArrowDown', 'Home', 'End', 'PageUp', 'PageDown']
 
-/** Returns whether the browser's default action would move the focused slider. */
+/** Returns whether the browser's default action would move the focused slider, although the key belongs to the run. */
 export function wouldMoveSlider(event: KeyboardEvent): boolean {
-  return isSteppingSlider(event.target) && SLIDER_KEYS.includes(event.key) && !hasModifier(event)
+  const isSlider = event.target instanceof Element && event.target.matches('input[type=range]')
+  return isSlider && SLIDER_KEYS.includes(event.key) && !hasModifier(event) && !isHandledByControl(event)
 }
 
-/** On a slider, Up acts as Right and Down acts as Left. */
+/** On the timeline, Up acts as Right and Down acts as Left. */
 function mapSliderKey({ key, target }: KeyboardEvent): string | undefined {
-  if (!isSteppingSlider(target)) return undefined
+  if (!isTimeline(target)) return undefined
   return key === 'ArrowUp' ? 'ArrowRight' : key === 'ArrowDown' ? 'ArrowLeft' : undefined
 }
 

@@ -79,6 +79,6 @@ async function loadSide(
   const { length } = recording
   const cursor = Math.min(place.cursor, length)
   const shown = { length, cursor, frame: recording.frame(cursor), listing: protocol.listing(scenario) }
-  const opened = { ...place, ...shown, source, protocol, recording, isRecording: false }
+  const opened = { ...place, ...shown, scenario: target.scenario, source, protocol, recording, isRecording: false }
   return { side: { lab, views, protocol, scenario, recording, opened } }
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react'
 import { IS_OPENED_FROM_DISK } from '../routing/currentLink.ts'
-import { isLocalOnlyLink } from '../routing/shareLinks.ts'
+import { HAS_NOTES_INSIDE_FILE, isLocalOnlyLink } from '../routing/shareLinks.ts'
 import styles from './QrCode.module.css'
 
 /** With a longer link, the squares of the QR code are too small to scan from the back of a lecture hall. */
@@ -10,8 +10,10 @@ const MAX_QR_LINK_LENGTH = 600
 export function explainWhyNoQrCode(link: string | undefined): string | undefined {
   if (IS_OPENED_FROM_DISK)
     return 'Clusterscope runs from a file on your disk, so a QR code would not work on other devices. Share a file instead.'
+  if (HAS_NOTES_INSIDE_FILE)
+    return 'This copy of Clusterscope contains your speaker notes, so a QR code would share them. Share a file without notes instead.'
   if (link === undefined || link.length > MAX_QR_LINK_LENGTH)
-    return 'The link to this run is too long for a QR code. Show a built-in scenario instead, or save this one as a file and share the file.'
+    return 'This screen has no link that is short enough for a QR code. Share a link or a file through your course platform instead.'
   return isLocalOnlyLink(link)
     ? 'This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach.'
     : undefined

@@ -11,7 +11,7 @@ import styles from './QrDialog.module.css'
 
 /** Shows a QR code that opens the current step on the audience's phones. */
 export function QrDialog() {
-  const { close, show } = useDialogs.getState()
+  const { close } = useDialogs.getState()
   const [link] = useState(getCurrentLink)
   const hasCode = explainWhyNoQrCode(link) === undefined
   // R opens the dialog, so R also closes it. The keys of a presentation remote close it too, because a remote has no
@@ -30,19 +30,25 @@ export function QrDialog() {
         <QrCode link={link} className={styles.code}>
           {link !== undefined && <QrCaption link={link} />}
         </QrCode>
-        {/* The first condition keeps the code for this button out of the site's first load. */}
-        {import.meta.env.IS_SINGLE_FILE && IS_OPENED_FROM_DISK && link !== undefined ? (
+        {IS_OPENED_FROM_DISK && link !== undefined ? (
           <Button onClick={() => void downloadFileOfView()}>Download the file</Button>
         ) : (
-          !hasCode && (
-            <>
-              <p>You can also export the run as a single HTML file and share that.</p>
-              <Button onClick={() => show('take-along')}>Export…</Button>
-            </>
-          )
+          !hasCode && <OfferOfFile />
         )}
       </div>
     </Dialog>
+  )
+}
+
+function OfferOfFile() {
+  const { page } = mainView.getState()
+  return page?.kind === 'lecture' || page?.kind === 'section' ? (
+    <Button onClick={() => void downloadFileOfView()}>Download the file</Button>
+  ) : (
+    <>
+      <p>You can also export the run as a single HTML file and share that.</p>
+      <Button onClick={() => useDialogs.getState().show('take-along')}>Export…</Button>
+    </>
   )
 }
 

@@ -7,18 +7,12 @@ import {
 } from '../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
-import { withoutSpeakerNotes } from '../lecture/routing/lectureLink.ts'
+import { withoutSpeakerNotes } from '../lecture/speakerNotes.ts'
 import { createSingleFile } from '../standalone/downloadSingleFile.ts'
 import { LectureHtmlBuilder } from '../standalone/lectureHtml.ts'
 import { captureLecture } from './captureLecture.ts'
 import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
-import {
-  createSlideAndHandoutFormats,
-  DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS,
-  type ExportFormat,
-  keepSpeakerNotesIf,
-  type SpeakerNotesExportSettings,
-} from './exportFormats.ts'
+import { createSlideAndHandoutFormats, type ExportFormat, keepSpeakerNotesIf, nameForNotes } from './exportFormats.ts'
 import { useLectureToExport } from './openLectureExport.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
 import { rasterizeForSlide } from './stageImage.ts'
@@ -26,24 +20,24 @@ import { rasterizeForSlide } from './stageImage.ts'
 /** A dialog that exports the lecture that was passed to `openLectureExport`. */
 export function LectureExportDialog(): ReactElement {
   const { lecture } = useLectureToExport()
-  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS)
+  const [hasNotes, setHasNotes] = useState(false)
   return (
     <Dialog title="Export lecture">
       {lecture && (
-        <ExportChoices title={lecture.title} choices={listChoices(lecture, notesChoice)}>
-          <SpeakerNotesOptions choice={notesChoice} onChange={setNotesChoice} />
+        <ExportChoices title={lecture.title} choices={listChoices(lecture, hasNotes)}>
+          <SpeakerNotesOptions hasNotes={hasNotes} onChange={setHasNotes} />
         </ExportChoices>
       )}
     </Dialog>
   )
 }
 
-function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSettings): readonly ExportChoice[] {
+function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly ExportChoice[] {
   const { title } = lecture
   const documents = createSlideAndHandoutFormats(
     title,
     (progress, separatesText) => captureLecture(lecture, rasterizeForSlide, progress, separatesText),
-    notesChoice,
+    hasNotes,
   )
   const html: ExportFormat = {
     label: 'HTML file',
@@ -52,7 +46,7 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
     make: async (progress) => {
       const builder = new LectureHtmlBuilder()
       const screens = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress)
-      const exported = keepSpeakerNotesIf(notesChoice.inSlides, screens)
+      const exported = keepSpeakerNotesIf(hasNotes, screens)
       await builder.typesetFormulas(exported)
       return [builder.build(title, exported)]
     },
@@ -63,20 +57,19 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
     type: 'application/json',
     make: async () => [serializeLecture(lecture)],
   }
-  const createAppFormat = (label: string, nameSuffix: string, content: LectureDocument): ExportFormat => ({
-    label,
-    nameSuffix,
+  const appFile: ExportFormat = {
+    label: 'App file',
+    nameSuffix: 'app',
     extension: 'html',
     type: 'text/html',
-    make: async () => [await createSingleFile({ title, lecture: lectureToJsonValue(content) })],
-  })
+    make: async () => [
+      await createSingleFile({ title, lecture: lectureToJsonValue(hasNotes ? lecture : withoutSpeakerNotes(lecture)) }),
+    ],
+  }
   const app: ExportChoice = {
     name: 'The app with this lecture',
-    hint: 'One interactive HTML file that works offline, without Python. Keep a file with notes private.',
-    formats: [
-      createAppFormat('For students', 'for-students', withoutSpeakerNotes(lecture)),
-      createAppFormat('With notes', 'with-notes', lecture),
-    ],
+    hint: 'One interactive HTML file that works offline, without Python',
+    formats: [nameForNotes(hasNotes, appFile)],
   }
   const screenCount = formatCountWithSeparators(listLectureScreens(lecture).length, 'screen')
   return [
@@ -86,7 +79,11 @@ function listChoices(lecture: LectureDocument, notesChoice: SpeakerNotesExportSe
       formats: [documents.powerPoint, documents.pdfSlides],
     },
     { name: 'Handout', hint: 'A4 pages for printing, with lines to write on', formats: [documents.pdfHandout] },
-    { name: 'Offline presentation', hint: 'A single file that presents the slides in any browser', formats: [html] },
+    {
+      name: 'Offline presentation',
+      hint: 'A single file that presents the slides in any browser',
+      formats: [nameForNotes(hasNotes, html)],
+    },
     // An assignment has answers, so only “Hand out…” puts it into the app.
     ...(lecture.assignment ? [] : [app]),
     { name: 'Editable lecture', hint: 'Opens in Clusterscope, and always includes the speaker notes', formats: [file] },

@@ -1,4 +1,5 @@
 import { type ReactElement, useState } from 'react'
+import { withoutNotesInScenario } from '../../engine/scenario/speakerNotes.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../narration/shivizLog.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
@@ -16,12 +17,7 @@ import {
   selectAnimationSteps,
 } from './captureSteps.ts'
 import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
-import {
-  createImageFormats,
-  createSlideAndHandoutFormats,
-  DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS,
-  type ExportFormat,
-} from './exportFormats.ts'
+import { createImageFormats, createSlideAndHandoutFormats, type ExportFormat } from './exportFormats.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
 import { prepareScenarioForExport } from './shownKeySteps.ts'
 import { captureRunFigureImage } from './stageImage.ts'
@@ -34,9 +30,9 @@ const htmlFormat = (opened: LoadedRun): ExportFormat => ({
   make: async () => {
     const { steppingMode } = usePlayer.getState()
     await testCausesOfMainRun()
-    return [
-      createStandaloneHtml(await loadSingleFileHtml(), prepareScenarioForExport(opened), opened.cursor, steppingMode),
-    ]
+    // The exported run has no speaker view, so it never needs the notes.
+    const scenario = withoutNotesInScenario(prepareScenarioForExport(opened))
+    return [createStandaloneHtml(await loadSingleFileHtml(), scenario, opened.cursor, steppingMode)]
   },
 })
 
@@ -74,7 +70,7 @@ const shivizFormat = ({ protocol, tree, branch }: LoadedRun): ExportFormat => ({
 export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElement {
   const [from, setFrom] = useState(0)
   const [to, setTo] = useState(opened.length)
-  const [notesChoice, setNotesChoice] = useState(DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS)
+  const [hasNotes, setHasNotes] = useState(false)
   const { title } = opened.scenario
   const stepField = (label: string, value: number, set: (step: number) => void) => (
     <label>
@@ -92,12 +88,16 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
   const documentFormats = createSlideAndHandoutFormats(
     title,
     (progress) => captureKeyStepsForExport(opened, progress),
-    notesChoice,
+    hasNotes,
   )
   const choices: readonly ExportChoice[] = [
     { name: 'Interactive run', hint: 'A single file that works offline', formats: [htmlFormat(opened)] },
     { name: 'Image of the current step', formats: createImageFormats(() => captureRunFigureImage(title)) },
-    { name: 'Key steps', hint: 'Headline, figure and question', formats: Object.values(documentFormats) },
+    {
+      name: 'Key steps',
+      hint: `Headline, figure and question, for up to ${MAX_EXPORT_FRAMES} key steps`,
+      formats: Object.values(documentFormats),
+    },
     {
       name: 'Animation',
       hint: `Up to ${MAX_EXPORT_FRAMES} steps, one per second`,
@@ -122,7 +122,7 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
   ]
   return (
     <ExportChoices title={title} choices={choices}>
-      <SpeakerNotesOptions choice={notesChoice} onChange={setNotesChoice} />
+      <SpeakerNotesOptions hasNotes={hasNotes} onChange={setHasNotes} />
     </ExportChoices>
   )
 }

@@ -1,4 +1,4 @@
-import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, listLectureScreens, type StopKind } from '../../engine/lecture/lecture.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { changeOutsideFormulas } from '../../narration/story/formulaMarkup.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
@@ -11,6 +11,14 @@ import { createPracticeSlide } from './practiceSlide.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 import { readSlideContent } from './slideContent.ts'
 import type { SvgImage } from './stageImage.ts'
+
+/** The form of a stop's slides in a format that keeps text editable. */
+const SLIDE_FORMS: Record<StopKind, 'picture' | 'text' | 'problem'> = {
+  run: 'picture',
+  page: 'picture',
+  text: 'text',
+  practice: 'problem',
+}
 
 /**
  * Captures every screen of a lecture.
@@ -47,7 +55,8 @@ export async function captureLecture<Picture>(
       const claim = changeOutsideFormulas(keyStep.claim, lecture.formulas, (text) =>
         sentenceToText(parseKeyStepHeadline(text, [])),
       )
-      if (separatesText && stop?.practice !== undefined) {
+      const form = separatesText && stop ? SLIDE_FORMS[stop.kind] : 'picture'
+      if (form === 'problem' && stop?.practice !== undefined) {
         const slide = await progress.unlessCanceled(
           createPracticeSlide(stop.practice, keyStep.at, claim, convert).catch(fail),
         )
@@ -57,7 +66,7 @@ export async function captureLecture<Picture>(
       const content = separatesText
         ? await progress.unlessCanceled(readSlideContent(lecture, screen).catch(fail))
         : undefined
-      if (separatesText && stop?.text) {
+      if (form === 'text') {
         exported.push({ topic, headline: claim, question, notes, content: content ?? {} })
         continue
       }

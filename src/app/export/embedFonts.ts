@@ -1,4 +1,4 @@
-import { encodeBase64 } from '../shell/base64.ts'
+import { toBase64 } from '@exodus/bytes/base64.js'
 
 /** The data URL of each loaded font, keyed by the font's URL. */
 const dataUrlCache = new Map<string, string>()
@@ -55,7 +55,7 @@ async function fetchFontDataUrl(url: string): Promise<string | undefined> {
   if (known !== undefined) return known
   const response = await fetch(url).catch(() => undefined)
   if (!response?.ok) return undefined
-  const data = `data:font/woff2;base64,${encodeBase64(new Uint8Array(await response.arrayBuffer()))}`
+  const data = `data:font/woff2;base64,${toBase64(new Uint8Array(await response.arrayBuffer()))}`
   dataUrlCache.set(url, data)
   return data
 }

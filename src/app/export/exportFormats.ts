@@ -16,14 +16,9 @@ export interface ExportFormat {
   make: (progress: ProgressReporter) => Promise<readonly BlobPart[] | undefined>
 }
 
-/** Whether the exported slides and the handout include the speaker notes. */
-export interface SpeakerNotesExportSettings {
-  readonly inSlides: boolean
-  readonly inHandout: boolean
-}
-
-/** By default the handout leaves out the notes, because students receive it and the notes contain the answers. */
-export const DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS: SpeakerNotesExportSettings = { inSlides: true, inHandout: false }
+/** Names a file that contains speaker notes, so that nobody hands it out by mistake. */
+export const nameForNotes = (hasNotes: boolean, format: ExportFormat): ExportFormat =>
+  hasNotes ? { ...format, nameSuffix: [format.nameSuffix, 'with-notes'].filter(Boolean).join('-') } : format
 
 /** With `separatesText`, the screens have their text as `content`, and not in their pictures. */
 type ScreenCapturer = (progress: ProgressReporter, separatesText?: boolean) => Promise<readonly ExportedScreen[]>
@@ -32,36 +27,36 @@ type ScreenCapturer = (progress: ProgressReporter, separatesText?: boolean) => P
 export function createSlideAndHandoutFormats(
   title: string,
   capture: ScreenCapturer,
-  { inSlides, inHandout } = DEFAULT_SPEAKER_NOTES_EXPORT_SETTINGS,
+  hasNotes = false,
 ): Record<'powerPoint' | 'pdfSlides' | 'pdfHandout', ExportFormat> {
   const pdf = { extension: 'pdf', type: 'application/pdf' }
   return {
-    powerPoint: {
+    powerPoint: nameForNotes(hasNotes, {
       label: 'PowerPoint',
       extension: 'pptx',
       type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
       make: async (progress) => {
         const { createSlideDeck } = await import('./slides.ts')
-        return [await createSlideDeck(title, keepSpeakerNotesIf(inSlides, await capture(progress, true)))]
+        return [await createSlideDeck(title, keepSpeakerNotesIf(hasNotes, await capture(progress, true)))]
       },
-    },
-    pdfSlides: {
+    }),
+    pdfSlides: nameForNotes(hasNotes, {
       ...pdf,
       label: 'PDF slides',
       make: async (progress) => {
         const { createSlidesPdf } = await import('./pdf/slidesPdf.ts')
-        return [await createSlidesPdf(title, keepSpeakerNotesIf(inSlides, await capture(progress)), rasterizeText)]
+        return [await createSlidesPdf(title, keepSpeakerNotesIf(hasNotes, await capture(progress)), rasterizeText)]
       },
-    },
-    pdfHandout: {
+    }),
+    pdfHandout: nameForNotes(hasNotes, {
       ...pdf,
       label: 'PDF handout',
       nameSuffix: 'handout',
       make: async (progress) => {
         const { createHandoutPdf } = await import('./pdf/handoutPdf.ts')
-        return [await createHandoutPdf(title, keepSpeakerNotesIf(inHandout, await capture(progress)), rasterizeText)]
+        return [await createHandoutPdf(title, keepSpeakerNotesIf(hasNotes, await capture(progress)), rasterizeText)]
       },
-    },
+    }),
   }
 }
 

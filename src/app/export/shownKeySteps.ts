@@ -1,8 +1,9 @@
+import { toScenarioKeyStep } from '../../engine/lecture/keyStepSchema.ts'
 import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { completeSubjectsForFile } from '../../narration/story/subjectsOfHeadline.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { completeSubjectsForFile } from '../../upgrade/subjectsOfHeadline.ts'
 
 /** The longest headline that the scenario format allows. */
 const MAX_CLAIM_LENGTH = 200
@@ -27,13 +28,13 @@ export function prepareScenarioForExport(opened: LoadedRun): Scenario {
   if (!shown.some(({ isDerived }) => isDerived)) return scenario
   const names = ['start', ...stableNamesOfSteps(opened.recording)]
   const keySteps = shown.map(({ step, definition, isDerived }) => {
-    if (!isDerived) return definition
+    if (!isDerived) return toScenarioKeyStep(definition)
     // The scenario format requires a `check` that verifies each key step's headline. A generated headline was
     // derived from this very run, so it is enough to check the kind of the event.
     const check = [{ path: 'event.kind', equals: opened.recording.step(step)?.kind ?? null }]
     const claim = truncateClaim(definition.claim)
     const subjects = completeSubjectsForFile(scenario.lab, { ...definition, claim })
-    return { ...definition, at: names[step] ?? 'end', claim, subjects, check }
+    return { ...toScenarioKeyStep(definition), at: names[step] ?? 'end', claim, subjects, check }
   })
   const { changed_at_step: _, ...rest } = scenario
   return { ...rest, beats: keySteps }

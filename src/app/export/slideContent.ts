@@ -24,15 +24,23 @@ export async function readSlideContent(
   lecture: LectureDocument,
   screen: LectureScreen,
 ): Promise<SlideContent | undefined> {
-  const { body, task } = findKeyStepOfScreen(lecture, screen) ?? {}
-  const question = findQuestionOfScreen(lecture, screen)
-  if (task === undefined && body === undefined && question === undefined) return undefined
-  return {
-    ...body,
-    image: body?.image && { ...body.image, ...(await convertImage(body.image.src)) },
-    choices: question?.choices,
-    answer: question?.isAnswerScreen ? 'shown' : question?.hasAnswerScreen === false ? 'next' : undefined,
-    ...(task && (await readTask(task, body, findLectureStopOfScreen(lecture, screen)?.scenario))),
+  const keyStep = findKeyStepOfScreen(lecture, screen)
+  const body = keyStep?.body
+  const content = body && { ...body, image: body.image && { ...body.image, ...(await convertImage(body.image.src)) } }
+  switch (keyStep?.kind) {
+    case undefined:
+    case 'plain':
+    case 'problem':
+      return content
+    case 'question':
+    case 'answer': {
+      const question = findQuestionOfScreen(lecture, screen)
+      if (question === undefined) return content
+      const answer = question.isAnswerScreen ? 'shown' : question.hasAnswerScreen ? undefined : 'next'
+      return { ...content, choices: question.choices, answer }
+    }
+    case 'task':
+      return { ...content, ...(await readTask(keyStep.task, body, findLectureStopOfScreen(lecture, screen)?.scenario)) }
   }
 }
 

@@ -1,9 +1,9 @@
+import { toBase64 } from '@exodus/bytes/base64.js'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import PptxGenJS from 'pptxgenjs'
 import { filterRecord } from '../../engine/text/collections.ts'
 import { hasFormulaMarkup } from '../../narration/story/formulaMarkup.ts'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
-import { encodeBase64 } from '../shell/base64.ts'
 import { formatFormulasAsText } from './captureFormulas.ts'
 import { EXPORT_AUTHOR_NAME, type ExportedScreen, formatSpeakerNotes, isTitleScreen } from './exportedScreen.ts'
 import { encodePalettePng, type PaletteImage } from './paletteImage.ts'
@@ -97,7 +97,7 @@ async function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number)
   slide.addNotes(stripControlCharacters(hasFormulas ? await formatFormulasAsText(notes) : notes))
 }
 
-const toPngUrl = (image: PaletteImage) => `data:image/png;base64,${encodeBase64(encodePalettePng(image))}`
+const toPngUrl = (image: PaletteImage) => `data:image/png;base64,${toBase64(encodePalettePng(image))}`
 
 async function addTextWithFormulas(
   slide: PptxGenJS.Slide,

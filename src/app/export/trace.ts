@@ -1,7 +1,7 @@
-import { createTraceStepFormatter } from '../../cli/traceStep.ts'
 import { StepStream } from '../../engine/record/stepStream.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
+import { createTraceStepFormatter } from '../../narration/traceStep.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 
 /** The number of steps between two progress reports. */

@@ -68,6 +68,11 @@ function useShareItems(page: PageRoute | undefined): readonly MenuItem[] {
   if (page.kind === 'practice' && !page.rest.startsWith('/exam'))
     return createLinkItems('problem', 'this problem without your answer')
   if (page.kind === 'topic') return createLinkItems('page', 'this page')
+  if (page.kind === 'lecture' || page.kind === 'section') {
+    const run = () =>
+      void import('../lecture/routing/lectureLink.ts').then((loaded) => loaded.copyLinkToLecturePage(page))
+    return [{ label: 'Copy link to this page', run }, QR_ITEM]
+  }
   const links = createLinkItems('page', 'this page with these settings')
   if (page.kind !== 'lab') return links
   const entry = findById(lab?.pages ?? [], page.id)

@@ -1,11 +1,11 @@
 import pictures from 'virtual:home-pictures'
 import { Play } from 'lucide-react'
 import { useMemo } from 'react'
-import { findTopicOfChapter } from '../../labs/topics.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
+import { AssignmentLinks } from './AssignmentLinks.tsx'
 import styles from './HomePage.module.css'
-import type { LectureStudyStatus } from './lectureStudyStatus.ts'
 import { PrerenderedSvg } from './PrerenderedSvg.tsx'
+import type { StudySuggestion } from './studySuggestion.ts'
 import { HERO_FIGURE_SIZE } from './thumbnailData.ts'
 
 const FIRST_VISIT = {
@@ -19,27 +19,9 @@ const FIRST_VISIT = {
   title: 'Node 50 joins a Chord ring',
 }
 
-const ALL_FINISHED = {
-  url: '#/practice',
-  label: 'Practice for the exam',
-  caption: 'You have finished every chapter',
-  title: 'Solve problems with new numbers',
-}
-
-function describeNextStop({ lecture, stops, current, action, url }: LectureStudyStatus) {
-  const name = findTopicOfChapter(lecture.id)?.title ?? lecture.title
-  const isStarted = action === 'Continue'
-  return {
-    url,
-    label: isStarted ? `Continue: ${name}, ${current + 1} of ${stops.length}` : `Next chapter: ${name}`,
-    caption: isStarted ? 'Next step' : 'First step',
-    title: stops[current]?.title,
-  }
-}
-
 /** The top of the home page, with its one primary action. The → key does the same as the button. */
-export function HomeHero({ isFirstVisit, next }: { isFirstVisit: boolean; next: LectureStudyStatus | undefined }) {
-  const { url, label, caption, title } = isFirstVisit ? FIRST_VISIT : next ? describeNextStop(next) : ALL_FINISHED
+export function HomeHero({ isFirstVisit, next }: { isFirstVisit: boolean; next: StudySuggestion }) {
+  const { url, label, caption, title } = isFirstVisit ? FIRST_VISIT : next
   useTimelineKeyboardShortcuts(useMemo(() => ({ forward: () => location.assign(url) }), [url]))
   return (
     <section className={styles.hero}>
@@ -60,6 +42,7 @@ export function HomeHero({ isFirstVisit, next }: { isFirstVisit: boolean; next: 
             {caption} <b>{title}</b>
           </p>
         </div>
+        <AssignmentLinks />
       </div>
       <PrerenderedSvg size={HERO_FIGURE_SIZE} markup={pictures.covers[isFirstVisit ? 'join' : 'lookup'] ?? ''} />
     </section>

@@ -1,11 +1,8 @@
-import outlines from 'virtual:lecture-outlines'
 import { type ReactNode, useEffect } from 'react'
-import { findById, idsOfItems } from '../../engine/text/collections.ts'
 import { TOPICS_IN_STUDY_ORDER } from '../../labs/topics.ts'
 import { userManualUrl } from '../../ui/manualUrl.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { PREPARED_LECTURES } from '../lecture/lectureTitles.ts'
 import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import { practiceProgressStore, usePracticeProgress } from '../practice/practiceStore.ts'
 import { isProgressUnsaved } from '../progress/progressFile.ts'
@@ -15,11 +12,9 @@ import { HomeHero } from './HomeHero.tsx'
 import { MoreTopicLinks, ProgressCommands, ToolLinks } from './HomeLinkLists.tsx'
 import styles from './HomePage.module.css'
 import { LectureCard } from './LectureCard.tsx'
-import { chooseLectureToStudy, computeLectureStudyStatus } from './lectureStudyStatus.ts'
+import { chooseLectureToStudy } from './lectureStudyStatus.ts'
 import { PracticeCards } from './PracticeCards.tsx'
-
-const findOutlines = (titles: readonly { id: string }[]) =>
-  idsOfItems(titles).flatMap((id) => findById(outlines, id) ?? [])
+import { listChapterStatuses, listLectureStatuses, suggestWhatToStudy } from './studySuggestion.ts'
 
 /** The home page: what to study next, then the chapters, the lectures, practice, and all other content. */
 export function HomePage() {
@@ -28,11 +23,8 @@ export function HomePage() {
   const study = useStudyProgress()
   const practice = usePracticeProgress()
   const hasProgress = [study.lectures, study.lessons, practice.answers].some(({ length }) => length > 0)
-  const chapters = findOutlines(TOPICS_IN_STUDY_ORDER.flatMap(({ chapter }) => chapter ?? [])).map((outline) =>
-    computeLectureStudyStatus(outline, study),
-  )
-  const lectures = findOutlines(PREPARED_LECTURES).map((outline) => computeLectureStudyStatus(outline, study))
-  const next = chooseLectureToStudy([...chapters, ...lectures.filter(({ action }) => action === 'Continue')])
+  const chapters = listChapterStatuses(study)
+  const lectures = listLectureStatuses(study)
   const currentChapter = chooseLectureToStudy(chapters) ?? chapters[0]
   const cards = TOPICS_IN_STUDY_ORDER.map((topic) => {
     const status = chapters.find(({ lecture }) => lecture.id === topic.chapter?.id)
@@ -43,7 +35,7 @@ export function HomePage() {
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-home>
       <SharedSvgDefs />
-      <HomeHero isFirstVisit={!hasProgress || (next === undefined && chapters.length === 0)} next={next} />
+      <HomeHero isFirstVisit={!hasProgress} next={suggestWhatToStudy(study)} />
       <section className={styles.chapters}>
         <h2>Core topics</h2>
         <ul>

@@ -7,7 +7,7 @@ export interface LectureOutline extends Omit<LectureDocument, 'sections'> {
   /** The estimated time that a student needs. */
   readonly minutes: number
   readonly sections: readonly (Omit<LectureSection, 'stops'> & {
-    readonly stops: readonly Omit<LectureStop, 'beats'>[]
+    readonly stops: readonly Omit<LectureStop, 'beats' | 'kind'>[]
   })[]
 }
 

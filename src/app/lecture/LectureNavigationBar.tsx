@@ -15,6 +15,7 @@ export function LectureNavigationBar() {
   return (
     <PresenterFooter
       aria-label={page ? 'Lecture navigation' : 'Page navigation'}
+      data-keeps-focus
       isCompact={page === undefined}
       question={keyStep?.at === settings ? keyStep?.question : undefined}
       progress={

@@ -8,7 +8,6 @@ import {
 import { estimateStudyMinutes } from '../../engine/lecture/studyTime.ts'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { findTopicOfNextChapter } from '../../labs/topics.ts'
 import { mainView, type PageRoute, setPresenterMode } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { HasFormulasContext } from '../../ui/formula/TextWithFormulas.tsx'
@@ -18,7 +17,9 @@ import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { AssignmentOverview } from '../assignments/teacher/AssignmentOverview.tsx'
 import { isOwnAssignment } from '../assignments/teacher/isOwnAssignment.ts'
 import { openLectureExport } from '../export/openLectureExport.ts'
+import { suggestWhatToStudy } from '../home/studySuggestion.ts'
 import { OfflineStatus } from '../offline/OfflineStatus.tsx'
+import { useStudyProgress } from '../progress/studyProgress.ts'
 import { addHistoryEntry } from '../routing/links.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { editLecture } from './editor/openDraft.ts'
@@ -65,7 +66,7 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
   const answers = listStudiedAnswers(stops, progress)
   const mistakes = answers.filter(({ chosen }) => !chosen.correct)
   const isAtEnd = isChapter && current !== undefined && findAdjacentScreen(lecture, current, 1) === undefined
-  const nextTopic = findTopicOfNextChapter(id)
+  const suggestion = suggestWhatToStudy(useStudyProgress())
   const study = (screen?: LectureScreen) => {
     addHistoryEntry()
     studyLecture(id, lecture, screen)
@@ -103,8 +104,8 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
           {progress && (
             <p className={styles.result}>
               You have finished {finishedCount} of {formatCount(stops.length, noun)}.
-              {progress.removedStopCount > 0 &&
-                ` This version of the lecture lacks ${formatCount(progress.removedStopCount, noun)} that you finished earlier.`}
+              {progress.removedStops.length > 0 &&
+                ` This version of the lecture lacks ${formatCount(progress.removedStops.length, noun)} that you finished earlier.`}
               {answers.length > 0 &&
                 ` Your first answer was correct in ${answers.length - mistakes.length} of ${formatCount(answers.length, 'question')}.`}{' '}
               <a href="#/">All chapters</a>
@@ -113,21 +114,20 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
         </div>
         <div className={styles.actions}>
           {isAtEnd && (
-            <Button
-              weight="solid"
-              onClick={() => navigateToPath(nextTopic ? `/${nextTopic.chapter?.id}/study` : '/practice')}
-            >
-              {nextTopic ? `Next chapter: ${nextTopic.title}` : 'Practice for the exam'}
+            <Button weight="solid" onClick={() => navigateToPath(suggestion.url.slice(1))}>
+              {suggestion.label}
             </Button>
           )}
-          <Button weight={isChapter && !isAtEnd ? 'solid' : 'plain'} onClick={() => study()}>
-            <BookOpen size={16} />
-            {finishedCount === 0
-              ? 'Study on your own'
-              : finishedCount < stops.length
-                ? 'Continue studying'
-                : 'Study again'}
-          </Button>
+          {!(isAtEnd && suggestion.lectureId === id) && (
+            <Button weight={isChapter && !isAtEnd ? 'solid' : 'plain'} onClick={() => study()}>
+              <BookOpen size={16} />
+              {finishedCount === 0
+                ? 'Study on your own'
+                : finishedCount < stops.length
+                  ? 'Continue studying'
+                  : 'Study again'}
+            </Button>
+          )}
           <Button weight={isChapter ? 'plain' : 'solid'} onClick={() => presentLecture(lecture)}>
             <Play size={16} fill="currentColor" />
             Present

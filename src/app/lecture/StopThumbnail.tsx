@@ -3,6 +3,7 @@ import pictures from 'virtual:lecture-pictures'
 import { CircleHelp, PencilLine, Play, Text } from 'lucide-react'
 import { type ReactNode, useEffect, useState } from 'react'
 import { isLiveSystemPage, type LectureStop } from '../../engine/lecture/lecture.ts'
+import { isQuestionKind } from '../../engine/lecture/lectureKeyStep.ts'
 import { findCourseTopic } from '../../labs/topics.ts'
 import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
@@ -13,17 +14,22 @@ import styles from './StopThumbnail.module.css'
 
 /** A small picture of a stop: its figure, its image, or an icon for its kind. */
 export function LectureStopThumbnail({ stop }: { stop: LectureStop }) {
-  const { scenario, page, practice, text, beats } = stop
-  if (practice) return <PencilLine className={styles.icon} />
-  if (text) {
-    const image = beats.find(({ body }) => body?.image)?.body?.image
-    if (image) return <img className={styles.image} src={image.src} alt="" />
-    return beats.some(({ choices }) => choices) ? (
-      <CircleHelp className={styles.icon} />
-    ) : (
-      <Text className={styles.icon} />
-    )
+  switch (stop.kind) {
+    case 'run':
+    case 'page':
+      return <FigureThumbnail stop={stop} />
+    case 'text': {
+      const image = stop.beats.find(({ body }) => body?.image)?.body?.image
+      if (image) return <img className={styles.image} src={image.src} alt="" />
+      const Icon = stop.beats.some(({ kind }) => isQuestionKind(kind)) ? CircleHelp : Text
+      return <Icon className={styles.icon} />
+    }
+    case 'practice':
+      return <PencilLine className={styles.icon} />
   }
+}
+
+function FigureThumbnail({ stop: { scenario, page, beats } }: { stop: LectureStop }) {
   const [lab = '', id] = page?.split('/') ?? []
   // The figure of a live system keeps changing, so its stop gets the picture of its topic.
   const cover = isLiveSystemPage(id) && homePictures.covers[findCourseTopic(lab, id)?.id ?? '']

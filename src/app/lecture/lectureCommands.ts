@@ -1,4 +1,4 @@
-import outlines from 'virtual:lecture-outlines'
+import outlines from 'virtual:searchable-lecture-outlines'
 import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import { createArray } from '../../engine/text/collections.ts'
 import { findTopicOfChapter } from '../../labs/topics.ts'

@@ -3,6 +3,8 @@ import { type LectureDocument, lectureToJsonValue } from '../../engine/lecture/l
 import { writeToStorage } from '../../store/drafts/browserStorage.ts'
 import { isAppCopyIframe, isEmbedded } from '../../store/embedded.ts'
 import { mainView } from '../../store/view.ts'
+import { readCurrentAssignment } from '../assignments/teacher/currentAssignments.tsx'
+import { isOwnAssignment } from '../assignments/teacher/isOwnAssignment.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { FILE_LECTURE_NAME } from '../standalone/singleFileHtml.ts'
 import { FILE_LECTURE_HASH, findIncludedLectureName, loadLectureOfFile } from './lectureOfFile.ts'
@@ -12,7 +14,7 @@ import { loadBuiltInLecture, parseLectureFileText } from './loadLecture.ts'
 
 /**
  * The `sessionStorage` key of the open lecture. It is stored separately from the position, because it is large and
- * changes rarely. An unchanged lecture that comes with the app is not stored.
+ * changes rarely. An unchanged lecture that comes with the app is not stored, and a teacher's assignment is only named.
  */
 const LECTURE_FILE_KEY = 'clusterscope.lecture.file'
 
@@ -25,6 +27,8 @@ const positionSchema = v.object({
   presenting: v.boolean(),
   /** One tab can show several single files in turn. Each continues only its own lecture. */
   fileHash: v.optional(v.number()),
+  /** The ID of a teacher's own assignment. */
+  assignmentId: v.optional(v.string()),
 })
 
 /**
@@ -53,7 +57,8 @@ export function saveLecturePosition(): void {
   const { id, lecture, screen } = useLecture.getState()
   if (lecture === undefined || !canUseStorage() || useImageCaptureStatus.getState().isCapturing) return
   if (lecture !== savedLecture) saveLecture(lecture)
-  const position = { id, screen, presenting: mainView.getState().presenting, fileHash: FILE_LECTURE_HASH }
+  const assignmentId = isOwnAssignment(lecture) ? lecture.id : undefined
+  const position = { id, screen, presenting: mainView.getState().presenting, fileHash: FILE_LECTURE_HASH, assignmentId }
   if (isLectureStored) isLectureStored = store(LECTURE_POSITION_STORAGE_KEY, position)
 }
 
@@ -65,7 +70,16 @@ function saveLecture(lecture: LectureDocument): void {
     // The storage is blocked. The next write reports it.
   }
   isLectureStored =
-    findIncludedLectureName(lecture) !== undefined || store(LECTURE_FILE_KEY, lectureToJsonValue(lecture))
+    findIncludedLectureName(lecture) !== undefined ||
+    isOwnAssignment(lecture) ||
+    store(LECTURE_FILE_KEY, lectureToJsonValue(lecture))
+}
+
+async function loadStoredLecture(id: string): Promise<LectureDocument | undefined> {
+  const text = sessionStorage.getItem(LECTURE_FILE_KEY)
+  const load = id === FILE_LECTURE_NAME ? loadLectureOfFile : loadBuiltInLecture
+  const read = text === null ? { lecture: await load(id) } : await parseLectureFileText(text)
+  return 'lecture' in read && !('lines' in read.lecture) ? read.lecture : undefined
 }
 
 /** Reads what `saveLecturePosition` has stored. Returns undefined for anything else, such as an older format. */
@@ -74,16 +88,13 @@ export async function readStoredLecture(): Promise<
 > {
   if (!canUseStorage()) return undefined
   try {
-    const { screen, fileHash, ...position } = v.parse(
+    const { screen, fileHash, assignmentId, ...position } = v.parse(
       positionSchema,
       JSON.parse(sessionStorage.getItem(LECTURE_POSITION_STORAGE_KEY) ?? ''),
     )
     if (fileHash !== FILE_LECTURE_HASH) return undefined
-    const text = sessionStorage.getItem(LECTURE_FILE_KEY)
-    const load = position.id === FILE_LECTURE_NAME ? loadLectureOfFile : loadBuiltInLecture
-    const read = text === null ? { lecture: await load(position.id) } : await parseLectureFileText(text)
-    if (!('lecture' in read) || 'lines' in read.lecture) return undefined
-    const { lecture } = read
+    const lecture = await (assignmentId ? readCurrentAssignment(assignmentId) : loadStoredLecture(position.id))
+    if (lecture === undefined) return undefined
     return { ...position, lecture, screen: screen && lectureHasScreen(lecture, screen) ? screen : undefined }
   } catch {
     return undefined

@@ -63,10 +63,21 @@ export function isLectureScreenShown(): boolean {
   const stop = findLectureStopOfScreen(lecture, screen)
   // Return true for any section title screen, because the app also shows one in place of a stop that failed to load.
   if (page?.kind === 'section' || stop === undefined) return page?.kind === 'section'
-  if (page?.kind === 'practice') return stop.practice !== undefined && page.rest.split('/')[1] === stop.practice
-  if (page !== undefined) return page.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
+  switch (stop.kind) {
+    case 'run':
+      return page === undefined && isRunOfStopOpen(stop, isStudying)
+    case 'page':
+      return page?.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
+    case 'text':
+      return false
+    case 'practice':
+      return page?.kind === 'practice' && page.rest.split('/')[1] === stop.practice
+  }
+}
+
+function isRunOfStopOpen(stop: LectureStop & { kind: 'run' }, isStudying: boolean): boolean {
   const opened = getRunOfMainSession()
-  if (opened === undefined || stop.scenario === undefined) return false
+  if (opened === undefined) return false
   // An edit keeps the title of the stop's own scenario. Self-study mode must not take over another run of the same lab.
   if (isStudying && typeof stop.scenario === 'object' && stop.scenario.basedOn === undefined)
     return opened.scenario.title === stop.scenario.title && opened.source.builtIn === undefined

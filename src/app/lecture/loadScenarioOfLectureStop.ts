@@ -1,5 +1,6 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
+import type { PreparedScenario } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
@@ -9,16 +10,26 @@ import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
  */
 const MAX_PREVIEW_NODES = 10_000
 
-/** Loads a stop's scenario and the files that it refers to. Throws an error with a message for the user. */
-export async function loadScenarioOfLectureStop(
+/** Prepares a stop's scenario. Throws an error with a message for the user. */
+export async function prepareScenarioOfLectureStop(
   source: string | Scenario,
   { isPreview = false } = {},
-): Promise<Scenario> {
-  const loaded = await (typeof source === 'string' ? loadBuiltInScenario(source) : prepareScenarioInBrowser(source))
+): Promise<PreparedScenario> {
+  const beforeSimulation = isPreview ? assertScenarioFitsInPreview : undefined
+  const loaded = await (typeof source === 'string'
+    ? loadBuiltInScenario(source)
+    : prepareScenarioInBrowser(source, { beforeSimulation }))
   if (!loaded.ok) throw new Error(loaded.lines.join(' '))
-  const { scenario } = loaded
+  return loaded
+}
+
+export const loadScenarioOfLectureStop = async (
+  ...parameters: Parameters<typeof prepareScenarioOfLectureStop>
+): Promise<Scenario> => (await prepareScenarioOfLectureStop(...parameters)).scenario
+
+function assertScenarioFitsInPreview(scenario: Scenario): void {
   const count = getLoadedProtocol(scenario.lab).format.nodeCount?.(scenario) ?? 0
-  if (!isPreview || count <= MAX_PREVIEW_NODES) return scenario
+  if (count <= MAX_PREVIEW_NODES) return
   const [found, limit] = [count, MAX_PREVIEW_NODES].map(formatWithSeparators)
   throw new RangeError(
     `The scenario has ${found} nodes, but a preview can show at most ${limit}. Present the lecture to see this stop.`,

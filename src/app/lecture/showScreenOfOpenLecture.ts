@@ -4,7 +4,7 @@ import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { findLabById } from '../../labs/registry.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
-import { isLectureExportIframe, isLecturePreviewIframe } from '../../store/embedded.ts'
+import { isAppCopyIframe, isLectureExportIframe, isLecturePreviewIframe } from '../../store/embedded.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
@@ -15,14 +15,15 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, showPageInMainView } from '../../store/view.ts'
 import { findItemOfScreen } from '../assignments/student/currentItem.ts'
+import { showConversionNotices } from '../routing/conversionNotices.ts'
 import { addHistoryEntry, navigateWithoutHistoryEntry } from '../routing/links.ts'
 import { openScenario } from '../routing/openScenario.ts'
 import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
 import { findKeyStepOfScreen } from './lectureScreens.ts'
-import { findLectureStopOfScreen, useLecture } from './lectureStore.ts'
-import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
+import { findLectureStopOfScreen, USER_LECTURE_ID, useLecture } from './lectureStore.ts'
+import { prepareScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 import { formatScreenPath } from './routing/screenPaths.ts'
-import { hasNotesInLink, withoutNotesInScenario } from './speakerNotes.ts'
+import { findShareableLectureId } from './routing/shareableLectureId.ts'
 import { findUnseenQuestionScreen } from './study/protectAnswers.ts'
 
 /** Returns the number of the step that a key step shows, or undefined if that step is not recorded. */
@@ -53,16 +54,31 @@ export async function showScreenOfOpenLecture(requested: LectureScreen): Promise
   switchSteppingMode('keySteps')
   await navigateWithoutHistoryEntry(async (isCurrent) => {
     const showWithoutFigure = (shown: LectureScreen) => {
-      // The QR code shows this path to the class, so it must not hold the user's lecture with its speaker notes.
-      const path = formatScreenPath({ id: id.replace(/\/.*/, ''), lecture, isStudying }, shown)
+      // The QR code shows this path to the class. The URL of a draft works only in this tab, so the draft needs its link.
+      const linkedId = id === USER_LECTURE_ID && !isAppCopyIframe ? findShareableLectureId(lecture) : undefined
+      const path = formatScreenPath({ id: linkedId ?? id, lecture, isStudying }, shown)
       showPageInMainView({ kind: 'section', path, lecture, screen: shown })
     }
+    const show = (): Promise<void> | undefined => {
+      switch (stop?.kind) {
+        case undefined:
+        case 'text':
+          showWithoutFigure(screen)
+          return undefined
+        case 'practice':
+          return showProblem(
+            stop.practice,
+            findItemOfScreen(lecture, screen)?.seed.toString() ?? keyStep?.at,
+            isCurrent,
+          )
+        case 'run':
+          return showRun(stop, keyStep, isCurrent)
+        case 'page':
+          return showLabPage(stop.page, keyStep?.at ?? '', isCurrent)
+      }
+    }
     try {
-      if (stop === undefined || stop.text) showWithoutFigure(screen)
-      else if (stop.practice !== undefined)
-        await showProblem(stop.practice, findItemOfScreen(lecture, screen)?.seed.toString() ?? keyStep?.at, isCurrent)
-      else if (stop.page === undefined) await showRun(stop, keyStep, isCurrent)
-      else await showLabPage(stop.page, keyStep?.at ?? '', isCurrent)
+      await show()
     } catch (error) {
       problem = thrownErrorMessage(error)
       if (!isCurrent()) return
@@ -98,8 +114,7 @@ async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, 
   const { opened, switchTo } = mainSession.getState()
   // Self-study mode recognizes a stop's own scenario by its title, so the same run with another title is opened again.
   const hasSameTitle = typeof stop.scenario !== 'object' || stop.scenario.title === opened?.scenario.title
-  const mustHideNotes = typeof stop.scenario === 'object' && opened !== undefined && hasNotesInLink(opened.scenario)
-  if (opened !== undefined && hasSameTitle && !mustHideNotes && runsSameScenarioAsLectureStop(opened, stop)) {
+  if (opened !== undefined && hasSameTitle && runsSameScenarioAsLectureStop(opened, stop)) {
     switchTo(0)
     setVisibleStackLayer(undefined)
     showPageInMainView(undefined)
@@ -112,7 +127,7 @@ async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, 
 }
 
 async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean): Promise<void> {
-  const loaded = await loadScenarioOfLectureStop(scenario ?? '', {
+  const { scenario: loaded, ...changes } = await prepareScenarioOfLectureStop(scenario ?? '', {
     isPreview: isLecturePreviewIframe && !isLectureExportIframe,
   })
   const lab = findLab(loaded.lab)
@@ -123,7 +138,6 @@ async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean
   ])
   if (!isCurrent()) return
   const source = { builtIn: typeof scenario === 'string' ? scenario : undefined }
-  // The QR code and the link to a step contain an embedded scenario. The speaker view reads the stop's notes instead.
-  const shown = source.builtIn === undefined && hasNotesInLink(loaded) ? withoutNotesInScenario(loaded) : loaded
-  await openScenario(shown, source, undefined, undefined, { throwsErrors: true })
+  await openScenario(loaded, source, undefined, undefined, { throwsErrors: true })
+  if (isCurrent()) showConversionNotices(changes)
 }

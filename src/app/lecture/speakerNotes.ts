@@ -1,12 +1,22 @@
-import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { hasSameKeyStepsAsBuiltIn } from '../../store/loading/builtInScenarios.ts'
+import type { LectureDocument, LectureStop } from '../../engine/lecture/lecture.ts'
+import { withoutNotes, withoutNotesInScenario } from '../../engine/scenario/speakerNotes.ts'
 
-export const withoutNotes = <KeyStep extends ScenarioKeyStep>(beats: readonly KeyStep[]) =>
-  beats.map((keyStep) => ({ ...keyStep, notes: undefined }))
+/** Removes the speaker notes, including those in the key steps of embedded scenarios. */
+export function withoutSpeakerNotes(lecture: LectureDocument): LectureDocument {
+  const forStudents = ({ beats, ...stop }: LectureStop): LectureStop => {
+    if (stop.kind !== 'run') return { ...stop, beats: withoutNotes(beats) }
+    const { scenario, ...fields } = stop
+    const shown = typeof scenario === 'object' ? withoutNotesInScenario(scenario) : scenario
+    return { ...fields, scenario: shown, beats: withoutNotes(beats) }
+  }
+  return {
+    ...lecture,
+    sections: lecture.sections.map((section) => ({ ...section, stops: section.stops.map(forStudents) })),
+  }
+}
 
-export const withoutNotesInScenario = (scenario: Scenario): Scenario =>
-  scenario.beats ? { ...scenario, beats: withoutNotes(scenario.beats) } : scenario
-
-/** Whether a link to a run of this scenario would contain speaker notes. It omits key steps that are built in. */
-export const hasNotesInLink = (scenario: Scenario): boolean =>
-  scenario.beats?.some(({ notes }) => notes !== undefined) === true && !hasSameKeyStepsAsBuiltIn(scenario)
+export const hasSpeakerNotes = ({ sections }: LectureDocument): boolean =>
+  sections
+    .flatMap(({ stops }) => stops)
+    .flatMap(({ scenario, beats }) => [...beats, ...((typeof scenario === 'object' && scenario.beats) || [])])
+    .some(({ notes }) => notes !== undefined)

@@ -43,7 +43,7 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
     return
   }
   const leavesStop = target.section !== screen.section || target.stop !== screen.stop
-  const hidesAnswer = findKeyStepOfScreen(lecture, target)?.answer && findUnseenQuestionScreen(target)
+  const hidesAnswer = findKeyStepOfScreen(lecture, target)?.kind === 'answer' && findUnseenQuestionScreen(target)
   if (run === undefined || leavesRun || leavesStop || hidesAnswer) return void showScreenOfOpenLecture(target)
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen: target })
@@ -57,7 +57,7 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
 function replay(run: LoadedRun, keyStep: LectureKeyStep | undefined): void {
   const { cursor, length } = run
   const { animateTo } = usePlayer.getState()
-  if (keyStep?.task && cursor < length) animateTo(length)
+  if (keyStep?.kind === 'task' && cursor < length) animateTo(length)
   else animateTo(cursor, keyStepsOfRun(run).findLast(({ step }) => step < cursor)?.step ?? 0)
 }
 

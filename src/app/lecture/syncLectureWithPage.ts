@@ -1,4 +1,5 @@
-import { isStudentCopy } from '../../engine/lecture/lecture.ts'
+import { isStudentCopy, type StopKind } from '../../engine/lecture/lecture.ts'
+import { isLectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import {
   lectureKeyStepsOf,
@@ -11,6 +12,8 @@ import { getRunOfMainSession, mainSession, type SessionState } from '../../store
 import { mainView, setPresenterMode, type ViewState } from '../../store/view.ts'
 import { useScreenNumber } from '../presenter/screenNumberStore.ts'
 import { writeCurrentViewToUrl } from '../routing/links.ts'
+import { stopCountingHands, useQuestionStates } from './activity/questionState.ts'
+import { saveVotes } from './activity/voteStorage.ts'
 import { handleTypedScreenNumber } from './goToTypedScreen.ts'
 import { countScreensBefore, findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
 import { saveLecturePosition } from './lectureStorage.ts'
@@ -44,9 +47,15 @@ export function syncLectureWithPage(): void {
   useLecture.subscribe(publishScreen)
   useLecture.subscribe(saveLecturePosition)
   useLecture.subscribe(writeScreenToUrl)
+  useLecture.subscribe(stopCountingOnOtherScreen)
+  useQuestionStates.subscribe(saveVotes)
   mainView.subscribe(onViewChange)
   mainSession.subscribe(onSessionChange)
   window.addEventListener('keydown', handleTypedScreenNumber, { capture: true })
+}
+
+function stopCountingOnOtherScreen({ screen, isActive }: LectureProgress, before: LectureProgress): void {
+  if (screen !== before.screen || !isActive) stopCountingHands()
 }
 
 function writeScreenToUrl({ screen, isLoading }: LectureProgress, before: LectureProgress): void {
@@ -54,6 +63,9 @@ function writeScreenToUrl({ screen, isLoading }: LectureProgress, before: Lectur
   if (!isLoading && (before.isLoading || screen !== before.screen))
     queueMicrotask(() => isLectureScreenShown() && writeCurrentViewToUrl())
 }
+
+/** A text screen shows its body and its question itself. */
+const HAS_SIDE_PANEL: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true }
 
 /** Tells the run page and the lab pages which key steps and topic line to show. */
 function publishScreen(): void {
@@ -68,7 +80,10 @@ function publishScreen(): void {
   // A question is about the lecture's own run. In a what-if, the outcome needs its space.
   const run = stop?.scenario === undefined || isLoading ? undefined : getRunOfMainSession()
   const isWhatIf = stop && run && (run.branch > 0 || !runsSameScenarioAsLectureStop(run, stop))
-  const question = isWhatIf ? undefined : (current?.choices ?? current?.answer)
+  const hasPanel = { plain: false, question: !isWhatIf, answer: !isWhatIf, task: true, problem: false }[
+    current?.kind ?? 'plain'
+  ]
+  const task = current?.kind === 'task' ? current : undefined
   if (setLectureKeySteps(stop && { stop, current, onSelect })) mainSession.getState().refreshFrame()
   useScreenNumber.setState({
     current: isShown && !stop?.optional ? countScreensBefore(lecture, screen) + 1 : undefined,
@@ -84,9 +99,9 @@ function publishScreen(): void {
             onSelect,
           },
     // While a task loads, the previous run may still be open, and the task must not evaluate it.
-    task: current?.task && (!isLoading || current === useCurrentLectureStopStore.getState().task) ? current : undefined,
-    fixedToggles: isStudying || current?.task ? current?.show : undefined,
-    hasActivity: !stop?.text && Boolean(question ?? current?.task ?? current?.body),
+    task: !isLoading || task === useCurrentLectureStopStore.getState().task ? task : undefined,
+    fixedToggles: isStudying || task ? current?.show : undefined,
+    hasActivity: stop !== undefined && HAS_SIDE_PANEL[stop.kind] && (hasPanel || current?.body !== undefined),
     isLoading,
     isAssignment: isShown && isStudentCopy(lecture),
     hasFormulas: isShown && lecture.formulas,
@@ -128,10 +143,10 @@ function followCursor(): void {
   // Ignore the steps that an animation passes through before it reaches a key step.
   if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
   const { beats } = keySteps.stop
-  if (beats[screen.keyStep]?.task) return
+  if (beats[screen.keyStep]?.kind === 'task') return
   const located = keyStepsOfRun(opened)
   const reached = located.findLast(({ step }) => step <= opened.cursor) ?? located[0]
-  const keyStep = reached === undefined ? -1 : beats.indexOf(reached.definition)
+  const keyStep = reached && isLectureKeyStep(reached.definition) ? beats.indexOf(reached.definition) : -1
   if (keyStep === -1 || keyStep === screen.keyStep) return
   // A jump, such as with the End key, stops at the first open question that it would skip.
   const passed = beats.map((_, i) => ({ ...screen, keyStep: i })).slice(screen.keyStep + 1, keyStep + 1)

@@ -1,11 +1,13 @@
 // The words for a user's action in the What if strip. Each phrase continues "you …".
+
+import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import type { NodeAndKeyNames } from '../../protocols/dht/hashedNames.ts'
 
 /** The action's node, framework or message follows the phrase. */
 export const ACTION_VERBS_IN_PAST_TENSE: Readonly<Record<string, string>> = {
   crash: 'crashed',
-  fail: 'crashed',
   recover: 'recovered',
   drop: 'dropped',
   delay: 'delayed',
@@ -73,20 +75,36 @@ const REQUEST_NOUNS: Readonly<Record<string, string>> = {
   delete: 'the deletion',
 }
 
+/** The arguments that the phrases mention. The actions of each lab have only some of them. */
+interface RequestFields {
+  key: string | number
+  value: string | number
+  file: string
+  framework: string
+  names: NodeAndKeyNames
+  members: readonly string[]
+  count: number
+  with: Address
+  to: Address
+  name: string
+}
+
 /** Describes an action whose arguments matter. It says “started”, because a request can fail. */
-export function describeRequest({ do: verb, ...fields }: ScenarioAction): string | undefined {
-  const { key, value, file, node, framework } = fields as Partial<Record<string, string | number>>
+export function describeRequest(action: ScenarioAction): string | undefined {
+  const { do: verb, node } = action
+  const fields = fieldsOf<RequestFields>(action)
+  const { key, value, file, framework } = fields
   // All other sentences use only the identifier, so the user must learn here what became of a name.
-  const name = (fields.names as NodeAndKeyNames | undefined)?.keys?.[0]
+  const name = fields.names?.keys?.[0]
   const origin = name === undefined ? '' : ` (“${name}” hashes to ${key})`
   if (verb === 'append' && file) return `started an append to ${file}`
-  if (verb === 'change' && Array.isArray(fields.members)) return `requested the members ${fields.members.join(', ')}`
+  if (verb === 'change' && fields.members) return `requested the members ${fields.members.join(', ')}`
   if (verb === 'submit' && framework) return `submitted tasks to ${framework}`
   if (verb === 'join' && node !== undefined) return `added node ${node}`
   if (verb === 'refuse') return fields.count === 0 ? `let ${node} accept writes` : `made ${node} refuse writes`
-  if (verb === 'antiEntropy') return `started anti-entropy between ${node} and ${String(fields.with)}`
-  if (verb === 'replicate') return `asked ${node} to replicate to ${String(fields.to)}`
-  if (verb === 'command') return `ran “${String(fields.name)}” on ${node}`
+  if (verb === 'antiEntropy') return `started anti-entropy between ${node} and ${fields.with}`
+  if (verb === 'replicate') return `asked ${node} to replicate to ${fields.to}`
+  if (verb === 'command') return `ran “${fields.name}” on ${node}`
   if (verb === 'request') return `requested page ${key}`
   if (verb === 'update' && key !== undefined) return `started an update of page ${key}`
   const noun = REQUEST_NOUNS[verb]

@@ -1,6 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import { hasOverlappingGroups, type NetworkPartition } from '../../engine/network/partition.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { isAction, isMessageAction } from '../../engine/run/commonActions.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
@@ -14,7 +15,7 @@ import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { findChangedScenarioOfStop } from '../../store/player/lectureKeySteps.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
-import { describeUserAction } from '../../ui/timeline/actionText.ts'
+import { describeUserAction, labelOfMessage } from '../../ui/timeline/actionText.ts'
 import { ACTION_VERBS_IN_PAST_TENSE, describeRequest } from './actionPhrases.ts'
 
 const MAX_NAMED_CHANGES = 3
@@ -47,7 +48,7 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   // script is omitted too, the original run also lacks them.
   const canceled =
     lesson && settings.length === 0 && !scenario.actions.some(({ omitted }) => omitted)
-      ? [...findActionsAddedByUser(scripted, scenario).values()].filter(({ message }) => message !== undefined)
+      ? [...findActionsAddedByUser(scripted, scenario).values()].filter(isMessageAction)
       : []
   const instead =
     canceled.length > 0 ? `, so the lesson skips ${formatCount(canceled.length, 'later message fault')}` : ''
@@ -58,17 +59,14 @@ function describeAction(action: ScenarioAction, { protocol, recording }: LoadedR
   const request = describeRequest(action)
   const verb = ACTION_VERBS_IN_PAST_TENSE[action.do]
   if (request || !verb) return request ?? `chose “${describeUserAction(action, protocol, recording)}”`
-  if (typeof action.framework === 'string') return `${verb} ${action.framework}`
+  if ('framework' in action && typeof action.framework === 'string') return `${verb} ${action.framework}`
   if (action.node === 'all') return `${verb} all nodes`
   if (action.node !== undefined) return `${verb} ${sentenceToText(nodeNounPhrase(action.node))}`
-  if (action.do === 'partition')
-    return describePartition(action.groups as NetworkPartition, recording.addressesAt(0)) ?? verb
-  if (action.message === undefined) return verb
-  const label = describeUserAction({ ...action, ms: undefined }, protocol, recording)
-    .slice(action.do.length)
-    .trim()
-  const duration = action.ms === undefined ? '' : ` by ${Number(action.ms)} ms`
-  const sender = recording.message(Number(action.message))?.from
+  if (isAction(action, 'partition')) return describePartition(action.groups, recording.addressesAt(0)) ?? verb
+  if (!isMessageAction(action)) return verb
+  const label = labelOfMessage(action.message, protocol, recording).trim()
+  const duration = action.do === 'delay' ? ` by ${action.ms} ms` : ''
+  const sender = recording.message(action.message)?.from
   // A label that is only a value, such as a page's number, does not identify the message.
   if (/^\d/.test(label) && sender !== undefined)
     return `${verb} a message from ${sentenceToText(nodeNounPhrase(sender))}${duration}`

@@ -1,13 +1,13 @@
 import { Check, X } from 'lucide-react'
 import { type FormEvent, type ReactNode, useId, useState } from 'react'
 import { flushSync } from 'react-dom'
-import { type GradedAnswerPart, parseStudentAnswer } from '../../problems/marking.ts'
+import { isEmptyEntry } from '../../problems/entries.ts'
+import type { GradedAnswerPart } from '../../problems/marking.ts'
+import { formatValueWithUnit, parseStudentAnswer } from '../../problems/parseEntry.ts'
 import type { PracticeProblem, ProblemPart } from '../../problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
-import { describeTooLongText } from '../../ui/controls/TextTooLongWarning.tsx'
 import styles from './Answer.module.css'
 import { ProblemText } from './ProblemText.tsx'
-import { MAX_ANSWER_FIELD_LENGTH } from './practiceProgress.ts'
 
 const LIST_HINTS = {
   list: 'Enter the numbers in order, separated by commas.',
@@ -25,13 +25,14 @@ interface AnswerFormProps {
   readonly marks?: readonly (GradedAnswerPart | undefined)[]
   /** Appears above the fields. */
   readonly message?: ReactNode
-  onChange(entries: string[]): void
+  /** Reports only the field that changed, so that saving it cannot erase what another tab has saved. */
+  onEntryChange(index: number, text: string): void
   onSubmit(entries: string[]): void
   /** Further buttons. */
   readonly children?: ReactNode
 }
 
-/** The form for an answer that is not submitted yet. It submits only if every field can be parsed. */
+/** The form for an answer that is not submitted yet. It shows how each entry is read, and submits only if all can be. */
 export function AnswerForm({
   problem,
   draft,
@@ -39,29 +40,22 @@ export function AnswerForm({
   allowsEmptyEntries,
   marks,
   message,
-  onChange,
+  onEntryChange,
   onSubmit,
   children,
 }: AnswerFormProps) {
   const entries = problem.parts.map((_, index) => draft?.[index] ?? '')
-  const [errors, setErrors] = useState<readonly (string | undefined)[]>([])
+  const [refusedEntries, setRefusedEntries] = useState<readonly string[]>()
   const id = useId()
-
-  function changeEntry(index: number, text: string): void {
-    onChange(entries.with(index, text))
-    setErrors(errors.map((error, other) => (other === index ? undefined : error)))
-  }
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault()
-    const found = problem.parts.map((part, index) => {
-      const text = entries[index] ?? ''
-      const parsed = parseStudentAnswer(part, text)
-      return parsed.ok || (allowsEmptyEntries && text.trim() === '') ? undefined : parsed.error
-    })
-    if (found.some(Boolean) || entries.some(({ length }) => length > MAX_ANSWER_FIELD_LENGTH)) {
+    const canSubmit = problem.parts.every(
+      (part, i) => parseStudentAnswer(part, entries[i] ?? '').ok || (allowsEmptyEntries && isEmptyEntry(entries[i])),
+    )
+    if (!canSubmit) {
       // The errors must be on the page before the focus moves, so that a screen reader reads the field's error.
-      flushSync(() => setErrors(found))
+      flushSync(() => setRefusedEntries(entries))
       event.currentTarget.querySelector<HTMLElement>('[data-unreadable] input')?.focus()
       return
     }
@@ -80,11 +74,12 @@ export function AnswerForm({
             key={index}
             part={part}
             text={entries[index] ?? ''}
-            error={describeTooLongText(entries[index] ?? '', MAX_ANSWER_FIELD_LENGTH) ?? errors[index]}
+            wasRefused={refusedEntries?.[index] === entries[index]}
+            allowsEmptyEntry={allowsEmptyEntries}
             mark={marks?.[index]}
             hintId={`${id}-${part.input.kind}`}
             isLastOfKind={problem.parts.findLast(({ input }) => input.kind === part.input.kind) === part}
-            onChange={(text) => changeEntry(index, text)}
+            onChange={(text) => onEntryChange(index, text)}
           />
         ))}
       </ol>
@@ -101,7 +96,9 @@ export function AnswerForm({
 interface PartFieldProps {
   readonly part: ProblemPart
   readonly text: string
-  readonly error: string | undefined
+  /** Whether the student has tried to submit this text. */
+  readonly wasRefused: boolean
+  readonly allowsEmptyEntry: boolean | undefined
   readonly mark: GradedAnswerPart | undefined
   /** The id of the hint that says how to write a list. */
   readonly hintId: string
@@ -110,18 +107,20 @@ interface PartFieldProps {
   onChange(text: string): void
 }
 
-function PartField({ part: { label, input }, text, error, mark, hintId, isLastOfKind, onChange }: PartFieldProps) {
+function PartField({ part, text, wasRefused, allowsEmptyEntry, mark, hintId, isLastOfKind, onChange }: PartFieldProps) {
   const id = useId()
+  const { label, input } = part
   const { isCorrect, diagnosis } = mark ?? {}
   const isList = input.kind === 'list' || input.kind === 'set'
-  const describedBy =
-    error !== undefined
-      ? `${id}-error`
-      : isCorrect !== undefined
-        ? `${id}-mark${diagnosis ? ` ${id}-why` : ''}`
-        : isList
-          ? hintId
-          : undefined
+  const parsed = parseStudentAnswer(part, text)
+  const error = parsed.ok || (isEmptyEntry(text) && (allowsEmptyEntry || !wasRefused)) ? undefined : parsed.error
+  const reading = parsed.ok && input.kind !== 'choice' && `Read as ${formatValueWithUnit(part, parsed.value)}`
+  const status = error === undefined ? reading : isEmptyEntry(text) ? error : `Cannot be read. ${error}`
+  const describedBy = [
+    isCorrect !== undefined && `${id}-mark`,
+    diagnosis && `${id}-why`,
+    status ? `${id}-status` : isList && hintId,
+  ]
   const MarkIcon = isCorrect ? Check : X
   return (
     <li
@@ -129,6 +128,7 @@ function PartField({ part: { label, input }, text, error, mark, hintId, isLastOf
       data-problem-part={input.kind}
       data-first-try={isCorrect}
       data-unreadable={error === undefined ? undefined : true}
+      data-refused={wasRefused || undefined}
     >
       <label id={`${id}-label`} htmlFor={input.kind === 'choice' ? undefined : id} className={styles.label}>
         <ProblemText text={label} />
@@ -144,7 +144,7 @@ function PartField({ part: { label, input }, text, error, mark, hintId, isLastOf
           className={styles.options}
           role="radiogroup"
           aria-labelledby={`${id}-label`}
-          aria-describedby={describedBy}
+          aria-describedby={describedBy.filter(Boolean).join(' ') || undefined}
           aria-invalid={error !== undefined}
         >
           {input.options.map((option) => (
@@ -172,10 +172,13 @@ function PartField({ part: { label, input }, text, error, mark, hintId, isLastOf
           spellCheck={false}
           value={text}
           aria-invalid={error !== undefined}
-          aria-describedby={describedBy}
+          aria-describedby={describedBy.filter(Boolean).join(' ') || undefined}
           onChange={(event) => onChange(event.target.value)}
         />
       )}
+      <p id={`${id}-status`} className={styles.reading} aria-live="polite" data-reading>
+        {status}
+      </p>
       {isList && isLastOfKind && (
         <p id={hintId} className={styles.hint}>
           {LIST_HINTS[input.kind]}
@@ -184,11 +187,6 @@ function PartField({ part: { label, input }, text, error, mark, hintId, isLastOf
       {diagnosis !== undefined && (
         <p id={`${id}-why`} className={styles.firstTryDiagnosis} data-diagnosis>
           <ProblemText text={diagnosis} />
-        </p>
-      )}
-      {error !== undefined && (
-        <p id={`${id}-error`} className={styles.unreadable} role="alert">
-          {error}
         </p>
       )}
     </li>

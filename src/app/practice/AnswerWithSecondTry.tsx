@@ -1,7 +1,7 @@
 import { type ReactNode, useRef } from 'react'
 import { flushSync } from 'react-dom'
-import { haveSameItemsInOrder } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { listChangedParts, withEntry } from '../../problems/entries.ts'
 import { gradeProblemAnswers, parseStudentAnswers } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -10,68 +10,66 @@ import { AnswerForm } from './AnswerForm.tsx'
 import { requestAnswerFocus } from './answerFocus.ts'
 import { GradedPracticeAnswer } from './GradedPracticeAnswer.tsx'
 import { ProblemText } from './ProblemText.tsx'
-import { findFinalTry, type ProblemTries } from './practiceProgress.ts'
+import { findFinalTry, NO_TRIES, type ProblemTries } from './practiceProgress.ts'
 
 interface Props {
   readonly problem: PracticeProblem
   readonly tries: ProblemTries | undefined
   /** A chapter teaches instead of testing, so it explains the mistakes of the first try. */
   readonly explainsFirstTry?: boolean
-  onChange(tries: ProblemTries): void
+  /** `change` must be applied to the stored tries, which another tab may have changed. */
+  onChange(change: (stored: ProblemTries) => ProblemTries): void
   /** Further buttons. During the second try, "Show the answer" replaces them. */
   readonly children?: ReactNode
 }
 
+/** Changes one entry of the try that is open. */
+function withEntryOfOpenTry(tries: ProblemTries, index: number, text: string): ProblemTries {
+  const open = tries.secondTry ?? tries
+  if (open.isSubmitted) return tries
+  const changed = { entries: withEntry(open.entries, index, text), isSubmitted: false }
+  return tries.secondTry ? { ...tries, secondTry: changed } : changed
+}
+
 /** The answer form. An incorrect first try only marks the wrong entries, and the second try reveals the answer. */
-export function AnswerWithSecondTry({
-  problem,
-  tries = { entries: [], isSubmitted: false },
-  explainsFirstTry,
-  onChange,
-  children,
-}: Props) {
+export function AnswerWithSecondTry({ problem, tries = NO_TRIES, explainsFirstTry, onChange, children }: Props) {
   const message = useRef<HTMLParagraphElement>(null)
   const { secondTry } = tries
   const final = findFinalTry(tries)
   if (final) {
     return (
-      <GradedPracticeAnswer
-        problem={problem}
-        values={parseStudentAnswers(problem, final.entries)}
-        isSecondTry={final === secondTry}
-      >
+      <GradedPracticeAnswer problem={problem} entries={final.entries} isSecondTry={final === secondTry}>
         {children}
       </GradedPracticeAnswer>
     )
   }
   const grade = (entries: string[]) => gradeProblemAnswers(problem, parseStudentAnswers(problem, entries))
-  const withEntries = (entries: string[], isSubmitted: boolean): ProblemTries =>
-    secondTry ? { ...tries, secondTry: { entries, isSubmitted } } : { entries, isSubmitted }
+  const changedParts = secondTry ? listChangedParts(problem, tries.entries, secondTry.entries) : []
 
   function reveal(finished: ProblemTries): void {
     requestAnswerFocus(problem, 'result')
-    onChange(finished)
+    onChange(() => finished)
   }
 
   function submit(entries: string[]): void {
-    // An unchanged answer does not use up the second try, because it may come from a double click.
-    const isFinished = secondTry ? !haveSameItemsInOrder(entries, tries.entries) : grade(entries).isCorrect
-    if (isFinished) return reveal(withEntries(entries, true))
-    flushSync(() => onChange({ entries, isSubmitted: true, secondTry: { entries, isSubmitted: false } }))
+    const submitted = { entries, isSubmitted: true }
+    // The same values in another spelling do not use up the second try.
+    if (secondTry && changedParts.length > 0) return reveal({ ...tries, secondTry: submitted })
+    if (!secondTry && grade(entries).isCorrect) return reveal(submitted)
+    if (!secondTry) flushSync(() => onChange(() => ({ ...submitted, secondTry: { entries, isSubmitted: false } })))
     message.current?.focus()
   }
 
   const firstMarks = secondTry && grade(tries.entries)
   const needsRule = explainsFirstTry && firstMarks?.parts.some(({ isCorrect, diagnosis }) => !isCorrect && !diagnosis)
-  const { entries } = secondTry ?? tries
   return (
     <AnswerForm
       problem={problem}
-      draft={entries}
+      draft={(secondTry ?? tries).entries}
       submitLabel={secondTry ? 'Check again' : 'Check answer'}
-      // A mark describes the first try, so it disappears when its entry changes.
+      // A mark describes the first try, so it disappears when the value of its entry changes.
       marks={firstMarks?.parts.map((mark, i) =>
-        entries[i] !== tries.entries[i] ? undefined : explainsFirstTry ? mark : { isCorrect: mark.isCorrect },
+        changedParts.includes(i) ? undefined : explainsFirstTry ? mark : { isCorrect: mark.isCorrect },
       )}
       message={
         firstMarks && (
@@ -82,7 +80,7 @@ export function AnswerWithSecondTry({
           </p>
         )
       }
-      onChange={(changed) => onChange(withEntries(changed, false))}
+      onEntryChange={(index, text) => onChange((stored) => withEntryOfOpenTry(stored, index, text))}
       onSubmit={submit}
     >
       {secondTry ? (

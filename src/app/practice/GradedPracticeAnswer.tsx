@@ -1,8 +1,14 @@
-import { ArrowRight, Check, X } from 'lucide-react'
+import { ArrowRight, Check, CircleHelp, X } from 'lucide-react'
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { formatStudentAnswer, type GradedAnswerPart, gradeProblemAnswers } from '../../problems/marking.ts'
-import type { PracticeProblem, ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from '../../problems/problem.ts'
+import { isEmptyEntry } from '../../problems/entries.ts'
+import {
+  formatStudentAnswer,
+  type GradedAnswerPart,
+  gradeProblemAnswers,
+  parseStudentAnswers,
+} from '../../problems/marking.ts'
+import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../problems/problem.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { rememberPageThatOpenedRun } from '../../store/url/runOrigin.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -14,15 +20,16 @@ import { findUrlOfStepThatExplainsAnswer } from './partStepPath.ts'
 
 interface Props {
   readonly problem: PracticeProblem
-  readonly values: SubmittedProblemAnswers
+  readonly entries: readonly string[] | undefined
   readonly isSecondTry?: boolean
   /** The buttons that lead on, such as "New problem". */
   readonly children?: ReactNode
 }
 
 /** A submitted answer. Every part has its result, and an incorrect part also has its explanation. */
-export function GradedPracticeAnswer({ problem, values, isSecondTry, children }: Props) {
+export function GradedPracticeAnswer({ problem, entries, isSecondTry, children }: Props) {
   const { scenario } = problem
+  const values = parseStudentAnswers(problem, entries)
   const marks = gradeProblemAnswers(problem, values)
   const [focusTarget] = useState(() => findRequestedAnswerFocus(problem))
   // When the student returns to this page, the "Show me" button that they clicked gets the focus again. A correct part
@@ -70,6 +77,7 @@ export function GradedPracticeAnswer({ problem, values, isSecondTry, children }:
             key={index}
             index={index}
             part={part}
+            text={entries?.[index]}
             value={values[index]}
             mark={marks.parts[index] as GradedAnswerPart}
             explainsAll={explainsAll}
@@ -95,15 +103,26 @@ const OPENING_CLAUSE = /^[^.]{1,50}?(?=, (?:the|because|which) |\.(?: |$))/
 interface MarkedPartProps {
   readonly index: number
   readonly part: ProblemPart
+  readonly text: string | undefined
   readonly value: ProblemPartValue | undefined
   readonly mark: GradedAnswerPart
   readonly explainsAll: boolean
   readonly onShow: (() => void) | undefined
 }
 
-function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explainsAll, onShow }: MarkedPartProps) {
+function MarkedPart({
+  index,
+  part,
+  text,
+  value,
+  mark: { isCorrect, diagnosis },
+  explainsAll,
+  onShow,
+}: MarkedPartProps) {
   const id = useId()
-  const Icon = isCorrect ? Check : X
+  const isUnreadable = value === undefined && !isEmptyEntry(text)
+  const Icon = isCorrect ? Check : isUnreadable ? CircleHelp : X
+  const remark = isUnreadable ? 'Your entry could not be read, so it does not count.' : diagnosis
   const claim = OPENING_CLAUSE.exec(part.explanation)?.[0] ?? ''
   return (
     <li className={styles.marked} data-problem-part={part.input.kind} data-correct={isCorrect}>
@@ -119,11 +138,11 @@ function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explai
       </p>
       <p className={styles.entry}>
         <span className="visually-hidden">Your answer: </span>
-        {value === undefined ? 'No answer' : formatStudentAnswer(value)}
+        {value !== undefined ? formatStudentAnswer(value) : isUnreadable ? text : 'No answer'}
       </p>
       <p className={styles.result}>
         <Icon size={17} strokeWidth={2.4} />
-        <span>{isCorrect ? 'Correct' : 'Incorrect'}</span>
+        <span>{isCorrect ? 'Correct' : isUnreadable ? 'Not read' : 'Incorrect'}</span>
       </p>
       {(!isCorrect || explainsAll) && (
         <div className={styles.reason}>
@@ -132,9 +151,9 @@ function MarkedPart({ index, part, value, mark: { isCorrect, diagnosis }, explai
               <ProblemText text={claim} />
             </b>
             <ProblemText text={part.explanation.slice(claim.length)} />
-            {diagnosis !== undefined && (
+            {remark !== undefined && (
               <span className={styles.diagnosis}>
-                <b>About your answer:</b> <ProblemText text={diagnosis} />
+                <b>About your answer:</b> <ProblemText text={remark} />
               </span>
             )}
           </p>

@@ -12,6 +12,7 @@ import { ProblemSheet } from './ProblemSheet.tsx'
 import {
   findFinalTry,
   findPracticeAnswer,
+  NO_TRIES,
   type ProblemTries,
   withCorrectedResult,
   withLastOpenedProblem,
@@ -26,12 +27,13 @@ export function PracticeProblemView({ type, problem }: { type: ExerciseType; pro
   const lectureHeadline = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex]?.claim)
   useEffect(() => updatePracticeProgress((progress) => withLastOpenedProblem(progress, problem)), [problem])
 
-  function storeTries(changed: ProblemTries): void {
-    const { isSubmitted, entries = [] } = changed.secondTry ?? {}
-    const isCorrected = isSubmitted && gradeProblemAnswers(problem, parseStudentAnswers(problem, entries)).isCorrect
-    savePracticeAnswer((progress) =>
-      withProblemTries(isCorrected ? withCorrectedResult(progress, problem) : progress, problem, changed),
-    )
+  function storeTries(change: (stored: ProblemTries) => ProblemTries): void {
+    savePracticeAnswer((progress) => {
+      const changed = change(findPracticeAnswer(progress, problem) ?? NO_TRIES)
+      const { isSubmitted, entries = [] } = changed.secondTry ?? {}
+      const isCorrected = isSubmitted && gradeProblemAnswers(problem, parseStudentAnswers(problem, entries)).isCorrect
+      return withProblemTries(isCorrected ? withCorrectedResult(progress, problem) : progress, problem, changed)
+    })
   }
 
   // A class can type the seed from the projector.

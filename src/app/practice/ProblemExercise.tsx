@@ -24,7 +24,7 @@ import { AnswerWithSecondTry } from './AnswerWithSecondTry.tsx'
 import styles from './PracticePage.module.css'
 import { ProblemSheet } from './ProblemSheet.tsx'
 import { ProblemText } from './ProblemText.tsx'
-import { findFinalTry, type ProblemTries } from './practiceProgress.ts'
+import { findFinalTry, NO_TRIES, type ProblemTries } from './practiceProgress.ts'
 
 /** Solving runs the simulator, so it waits until the user pauses. */
 const SOLVE_DELAY_ms = 250
@@ -117,7 +117,8 @@ interface ExerciseAnswerProps {
 /** The figure beside the right answer, or beside the student's attempt. An attempt has no score and is not stored. */
 function ExerciseAnswer({ exerciseId, problem, isTrying }: ExerciseAnswerProps) {
   const tries = useLatestAttempt()[exerciseId]
-  const setTries = (changed: ProblemTries) => useLatestAttempt.setState({ [exerciseId]: changed }, true)
+  const setTries = (change: (stored: ProblemTries) => ProblemTries) =>
+    useLatestAttempt.setState((stored) => ({ [exerciseId]: change(stored[exerciseId] ?? NO_TRIES) }), true)
   const rightEntries = problem.parts.map(({ expected }) => formatStudentAnswer(expected))
   return (
     <ProblemSheet problem={problem} gradedEntries={isTrying ? findFinalTry(tries)?.entries : rightEntries}>

@@ -1,10 +1,9 @@
 import * as v from 'valibot'
 import { withoutItem } from '../../engine/text/collections.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
-import { keepValidItems, mergeProgressItems } from '../progress/progressItems.ts'
+import { keepValidItems, mergeProgressItems } from '../../loading/stored/progressItems.ts'
 
 export const PROBLEMS_PER_SET = 5
-export const MAX_ANSWER_FIELD_LENGTH = 200
 /** The answers to older problems are dropped, so that the stored text stays small. */
 const MAX_STORED_ANSWERS = 200
 
@@ -32,8 +31,6 @@ const examProgressSchema = v.object({
   /** The text of each field of each problem. */
   entries: v.array(v.array(v.string())),
   isSubmitted: v.boolean(),
-  /** The index of the open problem. It is absent while the overview is open. */
-  position: v.optional(v.number()),
 })
 
 const resultSchema = v.object({
@@ -65,6 +62,8 @@ export const practiceProgressSchema = v.object({
   exams: v.optional(v.pipe(v.array(examProgressSchema), v.maxLength(MAX_STORED_EXAMS))),
 })
 export type PracticeProgress = v.InferOutput<typeof practiceProgressSchema>
+
+export const NO_TRIES: ProblemTries = { entries: [], isSubmitted: false }
 
 export const NO_PRACTICE_PROGRESS: PracticeProgress = { types: [], answers: [] }
 

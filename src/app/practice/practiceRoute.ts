@@ -1,5 +1,6 @@
-import { findById, idsOfItems, withoutItem } from '../../engine/text/collections.ts'
+import { idsOfItems, withoutItem } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
+import { findProblemTypeOfUrl } from '../../loading/stored/readUrlNames.ts'
 import type { ExerciseType } from '../../problems/definition.ts'
 
 /** The problem that the URL after `#/practice` names. The page chooses a missing type or seed. */
@@ -12,8 +13,6 @@ export type PracticeRoute =
     }
   | { readonly ok: false; readonly type?: ExerciseType; readonly title: string; readonly advice: string }
 
-const TYPE_ALIASES: ReadonlyMap<string, string> = new Map([['finger-table', 'chord-fingers']])
-
 /** New seeds are short, so that a class can type one from the projector. */
 const MAX_NEW_SEED = 99_999
 
@@ -22,7 +21,7 @@ const quote = (text: string) => `â€œ${text.length > 40 ? `${text.slice(0, 40)}â€
 export function parsePracticeRoute(rest: string, types: readonly ExerciseType[]): PracticeRoute {
   const [name, ...seedParts] = withoutItem(rest.split('/'), '')
   if (name === undefined) return { ok: true }
-  const type = findById(types, TYPE_ALIASES.get(name) ?? name)
+  const type = findProblemTypeOfUrl(name, types)
   if (type === undefined) {
     const similar = findSimilarNames(name.slice(0, 40), idsOfItems(types))
     const suggestion = similar.length > 0 ? `${formatSuggestions(similar.map(quote))} ` : ''

@@ -46,11 +46,15 @@ export function resetPracticeProgress(): void {
   )
 }
 
+export function submitMockExam(path: string): void {
+  savePracticeAnswer((progress) => withMockExamProgress(progress, path, { isSubmitted: true }))
+}
+
 export function restartMockExam(path: string): void {
   const before = findMockExamProgress(practiceProgressStore.read(), path)
   updatePracticeProgress((progress) => withMockExamProgress(progress, path, { entries: [], isSubmitted: false }))
   offerUndo('The exam starts again', 'Your earlier answers to this exam were deleted.', (current) =>
-    withMockExamProgress(current, path, { position: undefined, ...before }),
+    withMockExamProgress(current, path, before),
   )
 }
 

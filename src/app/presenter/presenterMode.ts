@@ -9,7 +9,7 @@ import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
 /** Whether the projected screen is black, so that the class looks at the lecturer. */
 export const useBlankScreen = create(() => ({ isBlank: false }))
 
-/** The footer sets `toggle` while its screen has settings, so that their code is not part of the first load. */
+/** The footer sets `toggle` while its screen has settings. */
 export const presenterSettings: { toggle?: () => void } = {}
 
 export const setScreenBlank = (isBlank: boolean): void => useBlankScreen.setState({ isBlank })

@@ -35,9 +35,6 @@ function addProgress({ study, practice }: AllProgress): void {
 
 export const isProgressUnsaved = (): boolean => studyProgressStore.isUnsaved() || practiceProgressStore.isUnsaved()
 
-/** Whether a file's `schema` field names any version of the progress format. The text need not be valid JSON. */
-export const looksLikeProgressFile = (text: string): boolean => /"schema"\s*:\s*"clusterscope-progress\\?\//.test(text)
-
 export function exportProgress(): void {
   const text = JSON.stringify({ schema: SCHEMA_VERSION, ...readAllProgress() })
   downloadFile('clusterscope-progress.json', 'application/json', text)
@@ -48,9 +45,10 @@ export function importProgress(text: string): readonly string[] {
   const json = parseJsonDocument(text, 'progress file', MAX_PROGRESS_FILE_SIZE)
   // A syntax error, such as a curly quote, can hide the `schema` field.
   if (!json.ok && (text.includes('clusterscope-progress') || /^\s*\{/.test(text))) return formatErrorLines([json.error])
-  if (!json.ok || !looksLikeProgressFile(text))
+  const { schema } = fieldsOf(json.ok && json.document)
+  if (!json.ok || typeof schema !== 'string' || !schema.startsWith('clusterscope-progress/'))
     return ['This is not a progress file. Choose a file that “Export progress” saved.']
-  if (fieldsOf(json.document).schema !== SCHEMA_VERSION)
+  if (schema !== SCHEMA_VERSION)
     return [`The file is from another version of Clusterscope. This version reads "${SCHEMA_VERSION}".`]
   const parsed = v.safeParse(allProgressSchema, json.document, { abortEarly: true })
   if (!parsed.success) {

@@ -111,7 +111,7 @@ export class UrlPathOpener {
     this.#requestedPath = found
     this.isReplacingView = false
     this.#writer.cancelScheduledWrite()
-    // A repair would remove the line breaks and operators from the text in an exercise's fields.
+    // The text in an exercise's fields has its own percent-encoding, and may end with punctuation.
     const hasTypedText = /^\/practice\/.*\/exercise\/\w+=|\/exercise\/.*%0A/.test(found)
     const path = found.length > MAX_LINK_LENGTH || hasTypedText ? found : repairLinkPath(found)
     if (path === HOME_PATH) return this.#openHome()

@@ -7,9 +7,12 @@ import { formatPagePath } from './pagePath.ts'
 /** Whether the single file was opened without a server. A link to it is useless to others, and shows a private path. */
 export const IS_OPENED_FROM_DISK = import.meta.env.IS_SINGLE_FILE && !location.protocol.startsWith('http')
 
+/** Such a path names the lecture that is open in this tab, so it opens nothing on another device. */
+const LECTURE_OF_TAB_PATH = /^\/lecture(?:$|\/[^~])/
+
 /**
- * Returns the absolute URL of the current view, or undefined if nothing is open or the scenario is too large for a
- * link.
+ * Returns the absolute URL of the current view, or undefined if nothing is open or no link can hold the scenario or
+ * the lecture.
  */
 export function getCurrentLink(): string | undefined {
   const { page, lens, logicalTime } = mainView.getState()
@@ -18,7 +21,7 @@ export function getCurrentLink(): string | undefined {
     page === undefined
       ? opened && formatLink(opened, lens?.id, steppingModeToWriteInLink(opened), logicalTime)
       : formatPagePath(page)
-  return path === undefined ? undefined : toAbsoluteLink(path)
+  return path === undefined || LECTURE_OF_TAB_PATH.test(path) ? undefined : toAbsoluteLink(path)
 }
 
 /** Returns the absolute URL for a path. The URL always opens the full app, never the embedded player. */

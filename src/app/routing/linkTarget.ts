@@ -1,7 +1,9 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { findById, findByName, idsOfItems, namesOfItems } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import type { Lab, LabWithContents } from '../../labs/lab.ts'
+import type { PreparedScenario } from '../../loading/prepareScenario.ts'
+import { findScenarioOfLabUrl } from '../../loading/stored/readUrlNames.ts'
 import { loadProtocol } from '../../narration/registry.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import type { StackLayerView } from '../../store/layerLens.ts'
@@ -16,9 +18,8 @@ import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
  * The loaded scenario that a link points to. If the link selects one layer of the run, such as HDFS, `lens` is that
  * layer.
  */
-export interface LinkTarget {
+export interface LinkTarget extends PreparedScenario {
   readonly link: ParsedLink
-  readonly scenario: Scenario
   readonly source: ScenarioSource
   /** False if the link names only a lab or a scenario. The run then opens at the start of the lesson. */
   readonly hasStep: boolean
@@ -31,7 +32,7 @@ export interface LinkOpeningError {
   readonly lines: readonly string[]
   /** True after a network failure, when a retry may succeed. */
   readonly canRetry?: boolean
-  /** The unvalidated scenario from the link. Present only if the link failed because this scenario is invalid. */
+  /** The unvalidated scenario from the link. Present only if this scenario is invalid or its code throws an error. */
   readonly document?: unknown
 }
 
@@ -87,23 +88,25 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   if (link.scenario.kind === 'first' && history.state === TOO_LARGE_FOR_LINK_MARKER)
     written = (await import('./unlinkedScenario.ts').catch(() => undefined))?.readScenarioTooLargeForLink(lab.id)
   if (written !== undefined) {
-    const own = await prepareScenarioInBrowser(await withOriginalKeySteps(written))
-    if (!own.ok) return { title: 'Could not open the scenario in this link', lines: own.lines }
-    return { link, hasStep, scenario: own.scenario, source: { builtIn: undefined } }
+    const own = await prepareScenarioInBrowser(written)
+    if (!own.ok) {
+      const document = own.isCodeError ? toScenarioDocument(written) : undefined
+      return { title: 'Could not open the scenario in this link', lines: own.lines, document }
+    }
+    return { ...own, link, hasStep, scenario: await withOriginalKeySteps(own.scenario), source: { builtIn: undefined } }
   }
-  const first = (isEmbedded && lab.firstInEmbed) || lab.firstScenario
-  const name = link.scenario.kind === 'builtIn' ? link.scenario.name : first
+  const name = link.scenario.kind === 'builtIn' ? link.scenario.name : findScenarioOfLabUrl(lab, isEmbedded)
   if (RECORDED_JOB_NAME.test(name)) {
     const served = await loadBuiltInScenario(name)
     if (!served.ok) return { title: 'Could not load the recorded job', lines: [RECORDED_JOB_HINT] }
-    return { link, hasStep, scenario: served.scenario, source: { builtIn: undefined } }
+    return { ...served, link, hasStep, source: { builtIn: undefined } }
   }
   const file = findByName(lab.scenarios, name)
   if (file === undefined && name !== lab.blankScenario) return unknownScenarioError(lab, name)
   const loaded = await loadBuiltInScenario(name)
   if (!loaded.ok) return { title: `Could not load “${file?.title ?? name}”`, lines: loaded.lines, canRetry: true }
   // For the blank scenario, `builtIn` is undefined, so it opens as a custom scenario, as it does from the menu.
-  return { link, hasStep, scenario: loaded.scenario, source: { builtIn: file?.name } }
+  return { ...loaded, link, hasStep, source: { builtIn: file?.name } }
 }
 
 /** Matches the scenario name under which the command `clusterscope streaming --open` serves the user's own job. */

@@ -1,28 +1,24 @@
-import { looksLikeLectureFile } from '../../engine/lecture/parseLectureFile.ts'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
-import {
-  MAX_SCENARIO_CHARACTERS,
-  type ScenarioParseResult,
-  serializeScenario,
-  validateScenario,
-} from '../../engine/scenario/parse.ts'
+import { MAX_SCENARIO_CHARACTERS, type ScenarioParseResult, serializeScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import type { LabPageEntry } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
-import { readScenario } from '../../loading/readScenario.ts'
-import { loadProtocol, scenarioFormats } from '../../narration/registry.ts'
-import { readTextFile } from '../../store/loading/readTextFile.ts'
+import { findFileKind } from '../../loading/fileKind.ts'
+import type { PreparedScenario } from '../../loading/prepareScenario.ts'
+import { readScenario, readScenarioDocument } from '../../loading/readScenario.ts'
+import { loadProtocol } from '../../narration/registry.ts'
+import { readStartOfTextFile, readTextFile } from '../../store/loading/readTextFile.ts'
 import { prepareScenarioInBrowser } from '../../store/loading/scenarioFiles.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { showRunInDefaultSteppingMode } from '../../store/player/steppingMode.ts'
 import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
-import { upgradeScenarioFile } from '../../upgrade/upgradeFile.ts'
-import { importProgress, looksLikeProgressFile } from '../progress/progressFile.ts'
+import { importProgress } from '../progress/progressFile.ts'
 import { loadLabsWithContents, loadLabViews } from '../shell/labLoaders.ts'
 import { readHtmlFile } from '../standalone/readHtmlFile.ts'
+import { showConversionNotices } from './conversionNotices.ts'
 import { openLabPage } from './links.ts'
 import { navigateToPath } from './openPath.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
@@ -48,9 +44,9 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     if (loaded === undefined) return showError(['Check your connection, then try again.'])
     return isCurrent() ? loaded.openPythonJob([file, ...others]) : undefined
   }
-  const isHtml = /\.html?$/i.test(file.name) && file.size <= MAX_FILE_BYTES
+  const isHtml = /\.html?$/i.test(file.name)
   // The code below reports a file that cannot be read.
-  const content = isHtml ? readHtmlFile(await file.text().catch(() => '')) : undefined
+  const content = isHtml ? readHtmlFile(await readTextFile(file, MAX_FILE_BYTES).catch(() => '')) : undefined
   if (content !== undefined) {
     if ('refusal' in content) return showError([content.refusal])
     if ('path' in content) return isCurrent() ? navigateToPath(content.path) : undefined
@@ -68,25 +64,27 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
       'Choose a scenario file (such as join.json), a lecture file, a text file, or a history of reads and writes.',
     ])
   }
+  const kind = findFileKind(file, text)
   try {
     if (/\.m?js$/i.test(file.name)) {
       const { openProtocolFile } = await import('../../labs/custom/editor/openProtocolFile.ts')
       const errors = isCurrent() ? await openProtocolFile(file.name, text) : []
       return errors.length > 0 ? showError(errors) : undefined
     }
-    if (looksLikeProgressFile(text)) {
+    if (kind === 'progress') {
       const errors = importProgress(text)
       return errors.length > 0 ? showError(errors) : undefined
     }
-    if (/"schema"\s*:\s*"clusterscope-handin/.test(text)) {
+    if (kind === 'handIn') {
       const errors = await (await import('../assignments/student/openHandIn.ts')).openHandIn(text, isCurrent)
       return errors.length > 0 && isCurrent() ? showError(errors) : undefined
     }
-    if (looksLikeLectureFile(text)) {
+    if (kind === 'lecture') {
       const errors = await (await import('../lecture/routing/lectureRoute.ts')).openLectureFile(text, isCurrent)
       return errors.length > 0 && isCurrent() ? showError(errors) : undefined
     }
-    parsed = (await findPageForText(file.name, text)) ?? (await parseScenarioOrText(file, text))
+    const route = kind === 'history' ? await findPage((page) => page.urlStateForHistory?.(file.name, text)) : undefined
+    parsed = route ?? (await (kind === 'text' ? createScenarioFromText(file.name, text) : readScenario(text)))
   } catch (error) {
     return showError([
       error instanceof RangeError
@@ -97,17 +95,17 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   if (!isCurrent()) return
   if ('page' in parsed) openLabPage(parsed.lab, parsed.page, parsed.rest)
   else {
-    if (!parsed.ok) {
-      const openInEditor = await findEditorForRefusedText(text).catch(() => undefined)
-      if (!isCurrent()) return
-      return openInEditor === undefined ? showError(formatErrorLines(parsed.errors)) : openInEditor()
+    const refuse = async (lines: readonly string[], mayBeCodeError: boolean | undefined) => {
+      const openInEditor = mayBeCodeError ? await findEditorForRefusedText(text).catch(() => undefined) : undefined
+      if (isCurrent()) await (openInEditor === undefined ? showError(lines) : openInEditor())
     }
-    const attached = await prepareScenarioInBrowser(parsed.scenario)
+    if (!parsed.ok) return refuse(formatErrorLines(parsed.errors), true)
+    const prepared = await prepareScenarioInBrowser(parsed.scenario)
+    if (!prepared.ok) return refuse(prepared.lines, prepared.isCodeError)
     if (!isCurrent()) return
-    if (!attached.ok) return showError(attached.lines)
-    const isEdit = !isScenarioFile(file, text) && replaceInput(attached.scenario)
-    if (!isEdit && !(await openStoredScenario(attached.scenario, isCurrent))) return
-    await showScenarioWarnings(isScenarioFile(file, text) ? text : undefined)
+    const isEdit = kind === 'text' && replaceInput(prepared.scenario)
+    if (!isEdit && !(await openStoredScenario(prepared, isCurrent))) return
+    await showScenarioWarnings(kind === 'scenario' ? text : undefined)
   }
   if (others.length === 0) return
   const skipped = namesOfItems(others).join(', ')
@@ -135,12 +133,7 @@ async function findEditorForRefusedText(text: string) {
 
 async function isPysparkProgram(file: File): Promise<boolean> {
   if (/\.ipynb$/i.test(file.name)) return true
-  const start = /\.py$/i.test(file.name)
-    ? await file
-        .slice(0, 20_000)
-        .text()
-        .catch(() => '')
-    : ''
+  const start = /\.py$/i.test(file.name) ? await readStartOfTextFile(file, 20_000).catch(() => '') : ''
   return /\b(from|import) pyspark\b|\bsc\.(textFile|wholeTextFiles|parallelize|range)\(|\bspark\.sparkContext\b/.test(
     start,
   )
@@ -173,21 +166,6 @@ function findPageForFile(file: File): Promise<PageRoute | undefined> {
   return findPage(({ id, urlStateForFile }, lab) => urlStateForFile?.(file, isShown(lab, id)))
 }
 
-/** Finds a lab page that can show this text. Returns undefined for a scenario and for word count input. */
-const findPageForText = (name: string, text: string) => findPage((page) => page.urlStateForText?.(name, text))
-
-const hasJsonNameOrType = ({ name, type }: File) => /\.json$/i.test(name) || type === 'application/json'
-
-/**
- * Returns whether the file looks like JSON, and therefore like a scenario. Any other text is used as the input of a
- * MapReduce job.
- */
-const isScenarioFile = (file: File, text: string) => hasJsonNameOrType(file) || /^\s*\{/.test(text)
-
-function parseScenarioOrText(file: File, text: string): Promise<ScenarioParseResult> {
-  return isScenarioFile(file, text) ? readScenario(text) : createScenarioFromText(file.name, text)
-}
-
 /** Creates a scenario with the text as its input, in the lab that processes text. */
 async function createScenarioFromText(name: string, text: string): Promise<ScenarioParseResult> {
   const lab = (await loadLabsWithContents(LABS)).find(({ readsText }) => readsText)
@@ -196,26 +174,22 @@ async function createScenarioFromText(name: string, text: string): Promise<Scena
   const { scenario: current, source } = getRunOfMainSession() ?? {}
   const isBuiltIn = source?.builtIn !== undefined
   const created = views.createTextScenario?.(name, text, current?.lab === lab.id ? current : undefined, isBuiltIn)
-  return created === undefined ? readScenario(text) : validateScenario(created, scenarioFormats)
+  return created === undefined ? readScenario(text) : readScenarioDocument(created)
 }
 
-/** Opens a scenario from a file, after converting it to today's format. Returns whether it was opened. */
-async function openStoredScenario(written: Scenario, isCurrent: () => boolean): Promise<boolean> {
-  // If the upgrade's code cannot be loaded, the file still opens, and its skipped actions are reported.
-  const { scenario = written, lines = [] } = (await upgradeScenarioFile(written).catch(() => undefined)) ?? {}
+/** Opens a scenario from a file. Returns whether it was opened. */
+async function openStoredScenario(prepared: PreparedScenario, isCurrent: () => boolean): Promise<boolean> {
+  const { scenario } = prepared
   let editor: ReturnType<typeof findEditorForRefusedText> | undefined
   const findEditor = () => {
     editor = findEditorForRefusedText(serializeScenario(scenario)).catch(() => undefined)
   }
-  if (!isCurrent() || !(await openScenario(scenario, { builtIn: undefined }, undefined, findEditor))) {
+  if (!(await openScenario(scenario, { builtIn: undefined }, undefined, findEditor))) {
     const openInEditor = await editor
     if (isCurrent()) await openInEditor?.()
     return false
   }
   void showRunInDefaultSteppingMode()
-  if (lines.length > 0 && isCurrent()) {
-    const title = 'This file was converted from an earlier version of Clusterscope'
-    showInfoNotice(title, lines, NOTICE_UNTIL_PAGE_CHANGES)
-  }
+  if (isCurrent()) showConversionNotices(prepared)
   return true
 }

@@ -1,5 +1,5 @@
 import { openFilesInProgramEditor } from '../../labs/spark/editor/ProgramEditorButton.tsx'
-import type { SparkScenario } from '../../labs/spark/typedRun.ts'
+import type { SparkScenario } from '../../protocols/spark/config.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, setPresenterMode } from '../../store/view.ts'
 import { openNewScenario } from './newScenario.ts'

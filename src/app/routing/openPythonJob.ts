@@ -1,6 +1,6 @@
 import { isJobEditable } from '../../labs/mapreduce/functions/OnDemandJobEditor.tsx'
 import { openPythonJobEditor } from '../../labs/mapreduce/python/openPythonJobEditor.ts'
-import type { MapReduceScenario } from '../../labs/mapreduce/typedRun.ts'
+import type { MapReduceScenario } from '../../protocols/mapreduce/config.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, setPresenterMode } from '../../store/view.ts'
 import { openNewScenario } from './newScenario.ts'

@@ -1,10 +1,8 @@
-import { remapUserActionsByEventName } from '../../engine/run/realignActions.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { getLoadedProtocol } from '../../narration/registry.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
-import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
+import { showErrorNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
 import { type BranchAndStepToOpen, getRunOfMainSession, mainSession } from '../../store/session/session.ts'
@@ -24,7 +22,7 @@ export async function showScenarioWarnings(source?: string): Promise<void> {
 }
 
 /**
- * Opens a scenario. If the scenario cannot be run, the current content stays on screen and an error is shown. If
+ * Opens a prepared scenario. If the scenario cannot be run, the current content stays on screen and an error is shown. If
  * `throwsErrors` is true, the error is thrown instead.
  *
  * @param onCodeError is called if the scenario's code throws an error before any step can be shown.
@@ -39,15 +37,10 @@ export async function openScenario(
 ): Promise<boolean> {
   stopPlayback()
   try {
-    // Each saved user action names the event that it followed. That event's step number may have changed, so update the
-    // action's step. Skip this if a link supplied a branch tree, because the tree uses the original step numbers.
-    const placed = place?.tree
-      ? { scenario, strays: [] }
-      : remapUserActionsByEventName(getLoadedProtocol(scenario.lab), scenario)
     // The previous run may have shown only one of its layers. The new run may not have that layer, so return to the
     // normal view.
     setVisibleStackLayer(undefined)
-    const opening = mainSession.getState().open(placed.scenario, source, place)
+    const opening = mainSession.getState().open(scenario, source, place)
     // Clear the selected node, the word that the user followed through MapReduce, and the logical time diagram. They
     // belong to the previous scenario.
     mainView.setState({ logicalTime: undefined })
@@ -56,16 +49,6 @@ export async function openScenario(
     showPageInMainView(undefined)
     finishNavigation()
     await opening
-    if (placed.strays.length > 0 && getRunOfMainSession()?.scenario === placed.scenario) {
-      showInfoNotice(
-        'Could not reproduce the saved run exactly',
-        placed.strays.map(
-          ({ at_step }) =>
-            `The action at step ${at_step} was saved after an event that no longer occurs, so its effect may differ.`,
-        ),
-        NOTICE_UNTIL_PAGE_CHANGES,
-      )
-    }
     return true
   } catch (error) {
     if (error instanceof UserCodeError && getRunOfMainSession()?.scenario.config !== scenario.config) onCodeError?.()

@@ -1,10 +1,8 @@
-import * as v from 'valibot'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
-import { validateScenario } from '../../engine/scenario/parse.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
 import { findLabById } from '../../labs/registry.ts'
-import { scenarioFormats } from '../../narration/registry.ts'
+import { readScenarioDocument } from '../../loading/readScenario.ts'
+import { readScenarioWithoutChecks } from '../../loading/readScenarioWithoutChecks.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../store/notices.ts'
 import { setPresenterMode } from '../../store/view.ts'
@@ -19,16 +17,13 @@ import { openScenario } from './openScenario.ts'
  */
 export async function createEditorOpenerForInvalidCode(document: unknown): Promise<(() => Promise<void>) | undefined> {
   const lab = findLabById(String(fieldsOf(document).lab))
-  const checked = validateScenario(document, scenarioFormats)
+  const checked = readScenarioDocument(document)
   if (lab === undefined || isEmbedded) return undefined
   const errors = checked.ok ? [] : checked.errors
   const { refusedCode } = await loadLabViews(lab)
-  const schema = scenarioFormats[lab.id]?.schema
-  if (!schema || !refusedCode || errors.some(({ path }) => path !== refusedCode.path)) return undefined
-  // A copy of a built-in scenario file may have a `lesson` field. Ignore that field, as `validateScenario` does.
-  const { lesson: _lesson, ...fields } = fieldsOf(document)
-  const parsed = v.safeParse(schema, fields)
-  const standIn = parsed.success ? await refusedCode.prepare(parsed.output as Scenario) : undefined
+  if (!refusedCode || errors.some(({ path }) => path !== refusedCode.path)) return undefined
+  const refused = readScenarioWithoutChecks(document, lab.id)
+  const standIn = refused && (await refusedCode.prepare(refused))
   if (standIn === undefined) return undefined
   return async () => {
     // Presenter mode has no editor.

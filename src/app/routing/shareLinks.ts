@@ -1,8 +1,13 @@
+import { escapeHtml } from '../../engine/text/escapeHtml.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../store/notices.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { getCurrentLink, IS_OPENED_FROM_DISK } from './currentLink.ts'
+
+/** Whether the single file contains speaker notes. Every link to the file gives access to all that it contains. */
+export const HAS_NOTES_INSIDE_FILE =
+  import.meta.env.IS_SINGLE_FILE && /"notes":/.test(document.getElementById('lecture')?.textContent ?? '')
 
 /** Returns whether the link works only on this computer. */
 export function isLocalOnlyLink(link: string): boolean {
@@ -28,9 +33,7 @@ export const copyEmbedCodeOfLiveSystem = (name: string) =>
 
 function formatEmbedCode(link: string, name: string, options: string, width = 800, height = 500): string {
   const url = link.replace(/(\?[^#]*)?#/, (_, query) => `${query ? `${query}&` : '?'}${options}#`)
-  const [src, title] = [url, `Clusterscope: ${name}`].map((text) =>
-    text.replaceAll('&', '&amp;').replaceAll('"', '&quot;'),
-  )
+  const [src, title] = [url, `Clusterscope: ${name}`].map(escapeHtml)
   return `<iframe src="${src}" title="${title}" width="${width}" height="${height}" style="border: 0"></iframe>`
 }
 
@@ -77,7 +80,7 @@ export function prepareFileOfCurrentView(description: string): () => void {
 
 /**
  * Copies a link or embed code to the clipboard. The confirmation uses `description` to say what the text opens. If the
- * link would point to the disk, offers `downloadInstead`, which by default is a file that opens the current view.
+ * link would point to the disk or to speaker notes, offers `downloadInstead`, which by default is a file that opens the current view.
  */
 export async function copyToClipboardAndNotify(
   itemName: string,
@@ -85,10 +88,13 @@ export async function copyToClipboardAndNotify(
   description: string,
   downloadInstead?: () => void,
 ): Promise<void> {
-  if (IS_OPENED_FROM_DISK) {
-    const lines = [`Clusterscope runs from a file on your disk. Instead, share a file that opens ${description}.`]
+  if (IS_OPENED_FROM_DISK || HAS_NOTES_INSIDE_FILE) {
+    const [problem, cause] = IS_OPENED_FROM_DISK
+      ? ['work only on this computer', 'Clusterscope runs from a file on your disk.']
+      : ['show your speaker notes', 'This copy of Clusterscope contains the notes.']
+    const lines = [`${cause} Instead, share a file that opens ${description}.`]
     const options = offerDownload(downloadInstead ?? prepareFileOfCurrentView(description))
-    return void showInfoNotice(`The ${itemName} would work only on this computer`, lines, options)
+    return void showInfoNotice(`The ${itemName} would ${problem}`, lines, options)
   }
   try {
     await navigator.clipboard.writeText(text)

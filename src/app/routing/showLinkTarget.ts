@@ -1,6 +1,8 @@
 import type { Recording } from '../../engine/record/recording.ts'
+import { findStepByEventHash } from '../../engine/run/eventHash.ts'
 import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import { formatCount } from '../../engine/text/plural.ts'
+import { readLinkPosition } from '../../loading/readLinkPosition.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
 import {
@@ -18,11 +20,10 @@ import {
 } from '../../store/player/steppingMode.ts'
 import type { SessionSnapshot } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
-import { findStepByEventHash } from '../../store/url/eventHash.ts'
-import { resolveLink, upgradeLegacyLink } from '../../store/url/resolveLink.ts'
+import { resolveLink } from '../../store/url/resolveLink.ts'
 import { mainView, showPageInMainView } from '../../store/view.ts'
-import { upgradeKeySteps } from '../../upgrade/upgradeFile.ts'
 import { isInLecture } from '../lecture/lectureStore.ts'
+import { showConversionNotices } from './conversionNotices.ts'
 import type { LinkOpeningError, LinkTarget } from './linkTarget.ts'
 import { openScenario, showScenarioWarnings } from './openScenario.ts'
 import { finishNavigation } from './pendingNavigation.ts'
@@ -44,23 +45,22 @@ export async function showLinkTarget(
   target: LinkTarget,
   applyIfCurrent: (show: () => void) => boolean,
 ): Promise<LinkNavigationResult | LinkOpeningError> {
-  const { link, source } = target
-  const scenario = await upgradeKeySteps(target.scenario).catch(() => target.scenario)
-  const matchesTarget = (state: SessionSnapshot) => isInSnapshot({ ...target, scenario }, state)
+  const { link, source, scenario } = target
+  const matchesTarget = (state: SessionSnapshot) => isInSnapshot(target, state)
   const { opened, undoHistory } = mainSession.getState()
   const isOpen = opened !== undefined && matchesTarget(opened)
   const isInUndoHistory =
     opened && undoHistory.entries.some(({ before, after }) => matchesTarget(before) || matchesTarget(after))
   const place =
     isOpen || isInUndoHistory
-      ? { ...(await upgradeLegacyLink(link, source.builtIn, scenario)), hasUnmatchedActions: false }
+      ? { ...(await readLinkPosition(link, scenario, source.builtIn)), hasUnmatchedActions: false }
       : await resolveLink(link, scenario, source.builtIn)
   if ('kind' in place) return place
   const { cursor, event, hasUnmatchedActions } = place
   let opening: ReturnType<typeof openScenario> | undefined
   const showLinkedDiagram = () => mainView.setState({ logicalTime: link.logicalTime })
   const wasApplied = applyIfCurrent(() => {
-    if ('tree' in place) opening = openScenario(place.scenario, source, place)
+    if ('tree' in place) opening = openScenario(scenario, source, place)
     else {
       stopPlayback()
       if (!isOpen) mainSession.getState().restoreSnapshot(matchesTarget)
@@ -78,7 +78,10 @@ export async function showLinkTarget(
   const { recording, cursor: reached } = getRunOfMainSession() ?? {}
   if (!wasApplied || failedToOpen || recording === undefined) return { hasMoved: false }
   const hasUserInput = source.builtIn === undefined || link.branches.length > 0
-  if (opening !== undefined && hasUserInput) void showScenarioWarnings()
+  if (opening !== undefined && hasUserInput) {
+    showConversionNotices(target)
+    void showScenarioWarnings()
+  }
   const found = await findLinkedStep(event, cursor, recording)
   const now = getRunOfMainSession()
   // The user has opened another run in the meantime, so show no notice.
@@ -90,7 +93,7 @@ export async function showLinkTarget(
   if (link.logicalTime !== undefined) applyIfCurrent(showLinkedDiagram)
   if (found === undefined || hasUnmatchedActions) notifyRunChanged(found === undefined ? cursor : undefined)
   else if (found > recording.length) notifyStepMissing(found)
-  return { hasMoved: link.usesV1Numbering && found !== undefined && found !== link.cursor }
+  return { hasMoved: place.wasUpgraded && found !== undefined && found !== link.cursor }
 }
 
 async function setMode({ link, hasStep }: LinkTarget): Promise<void> {

@@ -1,10 +1,11 @@
-import { validateScenario } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
-import { scenarioFormats } from '../../narration/registry.ts'
+import { readScenarioDocument } from '../../loading/readScenario.ts'
 import type { StorageRefusalNotice } from '../../store/drafts/browserStorage.ts'
 import { DraftStore } from '../../store/drafts/DraftStore.ts'
+import { findTeacherAccess } from '../../store/drafts/teacherAccess.ts'
 import { isAppCopyIframe, isEmbedded } from '../../store/embedded.ts'
 import { useNotices } from '../../store/notices.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 
 /**
  * This tab's latest scenario that was too large for a link. It is stored under the id `''`, so that it survives a
@@ -23,6 +24,8 @@ const describeLoss = (cause: string): StorageRefusalNotice => ({
  * `isNew` is true or if storing fails.
  */
 export function storeScenarioTooLargeForLink(scenario: Scenario, isNew: boolean): void {
+  // Other local files can read this storage, and a teacher's attempt at a task is an answer key.
+  if (findTeacherAccess() && useCurrentLectureStopStore.getState().task) return
   // In an iframe, do not store anything, because the storage is shared with the parent page.
   const canStore = !isEmbedded && !isAppCopyIframe
   // Delete the older scenario first. Otherwise a reload would show it if the new scenario is too large to store.
@@ -35,6 +38,6 @@ export function storeScenarioTooLargeForLink(scenario: Scenario, isNew: boolean)
 /** Returns the stored scenario if it is valid and belongs to `lab`. That lab's protocol must be loaded. */
 export function readScenarioTooLargeForLink(lab: string): Scenario | undefined {
   const document = stored.read('')
-  const read = document?.lab === lab ? validateScenario(document, scenarioFormats) : undefined
+  const read = document?.lab === lab ? readScenarioDocument(document) : undefined
   return read?.ok ? read.scenario : undefined
 }

@@ -82,8 +82,12 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
 }
 
 /** A task, and a question or answer with controls, asks the student to try other settings. */
-const invitesChanges = (keyStep: LectureKeyStep | undefined) =>
-  keyStep?.task ?? (keyStep?.show?.controls && (keyStep.choices ?? keyStep.answer))
+function invitesChanges(keyStep: LectureKeyStep | undefined): boolean {
+  const hasControls = keyStep?.show?.controls === true
+  return { plain: false, question: hasControls, answer: hasControls, task: true, problem: false }[
+    keyStep?.kind ?? 'plain'
+  ]
+}
 
 /**
  * Returns the headline of the lecture's current key step. Returns undefined if the user has changed the page's

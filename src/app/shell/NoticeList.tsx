@@ -23,7 +23,7 @@ const AUTO_DISMISS_ms = 6000
  * @param onlyErrors hides the informational notices.
  */
 export function NoticeList({ onlyErrors = false }: { onlyErrors?: boolean }) {
-  const { notices } = useNotices()
+  const notices = useNotices(({ notices }) => notices)
   const ofKind = (kind: Notice['kind']) =>
     filterByKind(notices, kind)
       .map((notice) => <NoticeCard key={notice.id} notice={notice} />)
@@ -42,22 +42,10 @@ export function NoticeList({ onlyErrors = false }: { onlyErrors?: boolean }) {
 }
 
 function NoticeCard({ notice }: { notice: Notice }) {
-  const { dismiss } = useNotices()
+  const dismiss = useNotices((state) => state.dismiss)
   const { id, kind, title, lines, action, isPersistent } = notice
-  const { keepsNotices } = usePreferences()
-  const card = useRef<HTMLElement>(null)
-  const stays = kind === 'error' || action || isPersistent || keepsNotices
-  useEffect(() => {
-    if (stays) return
-    // The user may still be reading a notice that is hovered or focused.
-    const dismissIfIdle = () => {
-      if (card.current?.matches(':hover') || card.current?.contains(document.activeElement))
-        timer = setTimeout(dismissIfIdle, 1000)
-      else dismiss(id)
-    }
-    let timer = setTimeout(dismissIfIdle, AUTO_DISMISS_ms)
-    return () => clearTimeout(timer)
-  }, [stays, dismiss, id])
+  const keepsNotices = usePreferences((preferences) => preferences.keepsNotices)
+  const card = useAutoDismiss(kind === 'info' && action === undefined && !isPersistent && !keepsNotices, id)
   const more = lines.length - MAX_LINES
   const isList = lines.length > 3
   const Icon = kind === 'error' ? CircleX : Info
@@ -95,4 +83,20 @@ function NoticeCard({ notice }: { notice: Notice }) {
       </Button>
     </article>
   )
+}
+
+/** Dismisses a notice after a delay, as soon as its element is neither hovered nor focused. */
+function useAutoDismiss(isEnabled: boolean, id: number) {
+  const element = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (!isEnabled) return
+    const dismissIfIdle = () => {
+      const card = element.current
+      if (card?.matches(':hover') || card?.contains(document.activeElement)) timer = setTimeout(dismissIfIdle, 1000)
+      else useNotices.getState().dismiss(id)
+    }
+    let timer = setTimeout(dismissIfIdle, AUTO_DISMISS_ms)
+    return () => clearTimeout(timer)
+  }, [isEnabled, id])
+  return element
 }

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react'
 import { isStudentCopy, type LectureDocument } from '../../engine/lecture/lecture.ts'
-import { writeToStorage } from '../../store/drafts/browserStorage.ts'
+import { isStorageBlocked } from '../../store/drafts/browserStorage.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -8,6 +8,8 @@ import { HandInDialog } from '../assignments/student/HandInDialog.tsx'
 import { listStudentItems, type StudentItem } from '../assignments/student/itemAnswers.ts'
 import { readStudentId, useWorkRevision } from '../assignments/student/studentWork.ts'
 import { saveTeacherFile } from '../assignments/teacher/handOut.ts'
+import { listUnprotectedKeys, protectAssignments } from '../assignments/teacher/unlockAssignments.tsx'
+import { useLectureDraftsRevision } from '../lecture/editor/draftList.ts'
 import { saveDraftAsFile, withLectureOfDraft } from '../lecture/editor/editorActions.ts'
 import { useLectureEditor } from '../lecture/editor/editorStore.ts'
 import { loadLectureOfFile } from '../lecture/lectureOfFile.ts'
@@ -20,21 +22,13 @@ import { isInSandboxedFrame } from './restrictedFrame.ts'
 import styles from './SingleFileBars.module.css'
 import { FILE_LECTURE_NAME } from './singleFileHtml.ts'
 
-/** Whether the browser refuses every value, unlike a storage that is nearly full. */
-function isStorageBlocked(): boolean {
-  const key = 'clusterscope.probe'
-  if (!writeToStorage(() => localStorage, key, '', 'alreadyShown')) return true
-  localStorage.removeItem(key)
-  return false
-}
-
 /** The bars below the header that only the single file has. */
 export function SingleFileBars() {
   const [hasNoStorage] = useState(isStorageBlocked)
   return (
     <>
       <BackToContentBar />
-      {hasNoStorage && <NoStorageBar />}
+      {hasNoStorage ? <NoStorageBar /> : <UnprotectedAssignmentsBar />}
     </>
   )
 }
@@ -62,6 +56,20 @@ function BackToContentBar() {
       <Button onClick={() => navigateToPath(`/${FILE_LECTURE_NAME}`)}>
         Back to the {lecture.assignment ? 'assignment' : 'lecture'}
       </Button>
+    </section>
+  )
+}
+
+/** Asks for a password at once if version 1.0 has left answer keys in the storage. The bar stays if the teacher cancels. */
+function UnprotectedAssignmentsBar() {
+  useLectureDraftsRevision()
+  const isUnprotected = listUnprotectedKeys().length > 0
+  useEffect(() => void (isUnprotected && protectAssignments()), [isUnprotected])
+  if (!isUnprotected) return null
+  return (
+    <section className={styles.bar} aria-label="Unprotected assignments">
+      <p>Other HTML files on this computer can read the answers to your assignments.</p>
+      <Button onClick={() => void protectAssignments()}>Protect them…</Button>
     </section>
   )
 }

@@ -4,8 +4,8 @@ import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import { formatFileName } from '../routing/downloadScenario.ts'
-import { toScriptSafeJson } from './htmlEscaping.ts'
-import { loadSingleFileHtml, withContent } from './singleFileHtml.ts'
+import { toScriptSafeJson } from './scriptSafeJson.ts'
+import { loadSingleFileHtml, withContent, withoutPart } from './singleFileHtml.ts'
 
 interface SingleFileContent {
   readonly title: string
@@ -20,7 +20,7 @@ export async function createSingleFile({ title, lecture, startPath }: SingleFile
   if (lecture !== undefined && toScriptSafeJson(lecture).length > LECTURE_LIMITS.characters)
     throw new Error(`the lecture has more than ${formatWithSeparators(LECTURE_LIMITS.characters)} characters.`)
   const app = await loadSingleFileHtml()
-  const html = lecture === undefined ? app : withContent(app, 'lecture', title, lecture)
+  const html = lecture === undefined ? app : withContent(withoutPart(app, 'assignments'), 'lecture', title, lecture)
   return startPath === undefined ? html : withContent(html, 'start-path', title, startPath)
 }
 

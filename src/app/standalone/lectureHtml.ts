@@ -1,11 +1,12 @@
+import { toBase64 } from '@exodus/bytes/base64.js'
 import { sha256 } from '@noble/hashes/sha2.js'
+import { escapeHtml } from '../../engine/text/escapeHtml.ts'
 import { hasFormulaMarkup } from '../../narration/story/formulaMarkup.ts'
 import { captureInlineFormula, splitAtHighlights, typesetText } from '../export/captureFormulas.ts'
 import { EXPORT_AUTHOR_NAME, type ExportedScreen } from '../export/exportedScreen.ts'
-import { encodeBase64 } from '../shell/base64.ts'
-import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
 import viewerCss from './lectureViewer.css?raw'
 import { startExportedLectureViewer, type TypesetText } from './lectureViewer.ts'
+import { toScriptSafeJson } from './scriptSafeJson.ts'
 
 const VIEWER_MARKUP = `<main>
 <p id="topic" dir="auto"></p>
@@ -85,7 +86,7 @@ export class LectureHtmlBuilder {
 <meta http-equiv="Content-Security-Policy" content="${policy.join('; ')}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="generator" content="${EXPORT_AUTHOR_NAME}">
-<title>${escapeHtmlText(title)}</title>
+<title>${escapeHtml(title)}</title>
 <link rel="icon" href="data:,">
 <style>${style}</style>
 </head>
@@ -106,4 +107,4 @@ ${VIEWER_MARKUP}
  * Returns the hash that allows an inline script or style in a Content Security Policy. It does not use `crypto.subtle`,
  * which is missing on a site without HTTPS.
  */
-const cspHashOf = (text: string): string => `sha256-${encodeBase64(sha256(new TextEncoder().encode(text)))}`
+const cspHashOf = (text: string): string => `sha256-${toBase64(sha256(new TextEncoder().encode(text)))}`

@@ -4,7 +4,7 @@ type HtmlFileContent =
   /** The text of a lecture file or a scenario file, which is not validated yet. */
   { readonly json: string } | { readonly path: string } | { readonly refusal: string }
 
-/** Earlier releases wrote the two attributes in the other order. */
+/** The two attributes can be in either order. */
 const findJson = (html: string, id: string): string | undefined =>
   new RegExp(`<script (?:id="${id}" type="application/json"|type="application/json" id="${id}")>([^<]*)`).exec(
     html,

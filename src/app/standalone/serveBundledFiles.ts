@@ -1,3 +1,5 @@
+import { readAssignmentFiles } from './singleFileHtml.ts'
+
 const fetchDataUrl = globalThis.fetch.bind(globalThis)
 
 /** Makes `fetch` answer from the files inside the single file, which sends no request. */
@@ -6,7 +8,8 @@ export function serveBundledFiles(): void {
     const url = request instanceof Request ? request.url : request.toString()
     if (url.startsWith('data:')) return fetchDataUrl(url)
     const { default: files } = await import('virtual:bundled-files')
-    const text = files.get(url.split('/').slice(-2).join('/'))
+    const path = url.split('/').slice(-2).join('/')
+    const text = files.get(path) ?? readAssignmentFiles()[path]
     return new Response(text, { status: text === undefined ? 404 : 200 })
   }
 }

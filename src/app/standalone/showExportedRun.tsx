@@ -1,11 +1,11 @@
 import { createRoot } from 'react-dom/client'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
-import { validateScenario } from '../../engine/scenario/parse.ts'
 import { withScenarioFiles } from '../../engine/scenario/scenario.ts'
 import { findLabById } from '../../labs/registry.ts'
-import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
-import { getLoadedProtocol, loadProtocol, scenarioFormats } from '../../narration/registry.ts'
+import { prepareScenario } from '../../loading/prepareScenario.ts'
+import { readScenarioDocument } from '../../loading/readScenario.ts'
+import { getLoadedProtocol, loadProtocol } from '../../narration/registry.ts'
 import { connectStores } from '../../store/connectStores.ts'
 import { switchSteppingMode } from '../../store/player/player.ts'
 import styles from '../embed/MinimalRunPage.module.css'
@@ -28,11 +28,12 @@ async function start(): Promise<void> {
   if (run === undefined) throw new Error('This file contains no run. To create one, choose “Export…” in Clusterscope.')
   const { lab } = run.scenario
   await loadProtocol(lab)
-  const checked = validateScenario(run.scenario, scenarioFormats)
+  const checked = readScenarioDocument(run.scenario)
   if (!checked.ok) throw new Error(formatErrorLines(checked.errors).join('\n'))
-  const scenario = withScenarioFiles(checked.scenario, run.files)
-  assertScenarioFitsInBrowser(getLoadedProtocol(lab), scenario)
-  await loadScenarioDependencies(scenario, { now: () => performance.now() })
+  const { scenario } = await prepareScenario(withScenarioFiles(checked.scenario, run.files), {
+    now: () => performance.now(),
+    beforeSimulation: (runnable) => assertScenarioFitsInBrowser(getLoadedProtocol(lab), runnable),
+  })
   const views = await findLabById(lab)?.load()
   root.render(<MinimalRunPage views={views} home={PRODUCT_NAME} />)
   switchSteppingMode(run.pace)

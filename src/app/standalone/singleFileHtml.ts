@@ -1,4 +1,5 @@
-import { escapeHtmlText, toScriptSafeJson } from './htmlEscaping.ts'
+import { escapeHtml } from '../../engine/text/escapeHtml.ts'
+import { toScriptSafeJson } from './scriptSafeJson.ts'
 
 /** The name of the whole app as one HTML file, relative to the site. */
 export const SINGLE_FILE_NAME = 'clusterscope.html'
@@ -16,6 +17,8 @@ interface SingleFileParts {
   readonly app: string
   /** The manual as JSON, packed like the app. It is separate so that the app and its workers need not read it. */
   readonly manual: string
+  /** JSON with the teacher's files of the prepared assignments, by their path. A students' file has none. */
+  readonly assignments: string
   /** The script that unpacks and starts the app. */
   readonly loader: string
   readonly licenses: string
@@ -24,7 +27,16 @@ interface SingleFileParts {
 /** A file opens on the content that it holds. The kind is the id of the element that holds the content. */
 type ContentKind = 'run' | 'lecture' | 'start-path'
 
-export const formatSingleFileHtml = ({ policy, icon, style, app, manual, loader, licenses }: SingleFileParts): string =>
+export const formatSingleFileHtml = ({
+  policy,
+  icon,
+  style,
+  app,
+  manual,
+  assignments,
+  loader,
+  licenses,
+}: SingleFileParts): string =>
   `<!doctype html>
 <html lang="en">
 <head>
@@ -43,6 +55,7 @@ export const formatSingleFileHtml = ({ policy, icon, style, app, manual, loader,
 <script id="licenses" type="text/plain">${licenses}</script>
 <script id="app" type="application/gzip">${app}</script>
 <script id="manual" type="application/gzip">${manual}</script>
+<script id="assignments" type="text/plain">${assignments}</script>
 <template id="end"></template>
 </body>
 </html>
@@ -60,6 +73,7 @@ export async function loadSingleFileHtml(): Promise<string> {
       style: textOf('style'),
       app: textOf('app'),
       manual: textOf('manual'),
+      assignments: textOf('assignments'),
       loader: textOf('loader'),
       licenses: textOf('licenses'),
     })
@@ -68,13 +82,18 @@ export async function loadSingleFileHtml(): Promise<string> {
   return response.text()
 }
 
-/** Removes the manual, which is a quarter of the single file. */
-export const withoutManual = (html: string): string => html.replace(/(<script id="manual"[^>]*>)[^<]*/, '$1')
+/** Empties a part of the single file. The manual is a quarter of its size, and the assignments hold answers. */
+export const withoutPart = (html: string, id: 'manual' | 'assignments'): string =>
+  html.replace(new RegExp(`(<script id="${id}"[^>]*>)[^<]*`), '$1')
+
+/** Returns the teacher's files of the prepared assignments in this page, by their path. A worker gets none. */
+export const readAssignmentFiles = (): Readonly<Record<string, string>> =>
+  JSON.parse(globalThis.document?.getElementById('assignments')?.textContent || '{}')
 
 /** Returns the single file with content that it opens on. */
 export const withContent = (html: string, kind: ContentKind, title: string, content: unknown): string =>
   html
-    .replace(/(?<=<title>)[^<]*/, () => escapeHtmlText(title) || 'Clusterscope')
+    .replace(/(?<=<title>)[^<]*/, () => escapeHtml(title) || 'Clusterscope')
     .replace(
       '<noscript>',
       (tag) => `<script id="${kind}" type="application/json">${toScriptSafeJson(content)}</script>\n${tag}`,

@@ -1,6 +1,6 @@
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import type { SteppingMode } from '../../store/player/stops.ts'
-import { readContent, withContent, withoutManual } from './singleFileHtml.ts'
+import { readContent, withContent, withoutPart } from './singleFileHtml.ts'
 
 /** The run data stored in an exported HTML file. */
 export interface StandaloneRun {
@@ -24,7 +24,12 @@ export function createStandaloneHtml(
   // Drop `basedOn`, because the exported page cannot load the original scenario file.
   const { basedOn: _, ...document } = toScenarioDocument(scenario)
   const run: StandaloneRun = { scenario: document, files: scenario.files, step, pace }
-  return withContent(withoutManual(singleFileHtml).replace('<html', '<html data-embed'), 'run', scenario.title, run)
+  return withContent(
+    withoutPart(withoutPart(singleFileHtml, 'manual'), 'assignments').replace('<html', '<html data-embed'),
+    'run',
+    scenario.title,
+    run,
+  )
 }
 
 /** Returns the run stored in this page, or undefined if there is none. */

@@ -1,8 +1,7 @@
 import pictures from 'virtual:home-pictures'
 import outlines from 'virtual:lecture-outlines'
-import { BookOpen, ClipboardList, Download, Play, Plus, Printer } from 'lucide-react'
+import { BookOpen, ClipboardList, Download, Play, Printer } from 'lucide-react'
 import { useState } from 'react'
-import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { findById } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { APP_VERSION } from '../../engine/version.ts'
@@ -10,21 +9,11 @@ import { CORE_TOPICS } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { openUserManual, userManualUrl } from '../../ui/manualUrl.ts'
-import { openGrading } from '../assignments/results/openGrading.ts'
-import { HandOutDialog } from '../assignments/teacher/HandOutActions.tsx'
 import { CreateAndGradeRows, PreparedAssignments } from '../assignments/teacher/TeachPageAssignments.tsx'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
-import { openLectureExport } from '../export/openLectureExport.ts'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
 import { type LectureOutline, TOPIC_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
-import { chooseLectureFile } from '../lecture/editor/draftCommands.ts'
-import { type DraftListEntry, formatTitleOrUntitled, listLectureDrafts } from '../lecture/editor/draftList.ts'
-import {
-  editBuiltInLecture,
-  editEmptyLecture,
-  readLectureOfDraft,
-  reopenDraftInEditor,
-} from '../lecture/editor/openDraft.ts'
+import { editBuiltInLecture } from '../lecture/editor/openDraft.ts'
 import { PREPARED_LECTURES } from '../lecture/lectureTitles.ts'
 import { loadBuiltInLecture } from '../lecture/loadLecture.ts'
 import { presentLecture } from '../lecture/presentLecture.ts'
@@ -33,19 +22,14 @@ import guide from '../topic/GuidePage.module.css'
 import { GuidePage } from '../topic/GuidePage.tsx'
 import { LinkRow } from '../topic/LinkRow.tsx'
 import { DownloadAppDialog } from './download/DownloadAppDialog.tsx'
+import { OwnLectures } from './OwnLectures.tsx'
 import styles from './TeachPage.module.css'
 
 const formatStopCount = ({ sections }: LectureOutline) =>
   formatCount(sections.flatMap(({ stops }) => stops).filter(({ optional }) => !optional).length, 'stop')
 
-function withLoaded(loading: Promise<LectureDocument | undefined>, use: (lecture: LectureDocument) => void): void {
-  loading.then(
-    (lecture) => lecture && use(lecture),
-    () => showLoadErrorNotice('the lecture'),
-  )
-}
-
-const presentBuiltInLecture = (id: string) => withLoaded(loadBuiltInLecture(id), presentLecture)
+const presentBuiltInLecture = (id: string) =>
+  void loadBuiltInLecture(id).then(presentLecture, () => showLoadErrorNotice('the lecture'))
 
 /** Everything for instructors: the prepared lectures, the chapters, their own lectures, assignments and exports. */
 export function TeachPage() {
@@ -148,54 +132,5 @@ function ChaptersToPresent() {
         })}
       </ul>
     </section>
-  )
-}
-
-function OwnLectures() {
-  const drafts = listLectureDrafts()
-  return (
-    <section>
-      <div className={styles.heading}>
-        <h2>Your lectures{drafts.some(({ isAssignment }) => isAssignment) && ' and assignments'}</h2>
-        <Button weight="quiet" onClick={chooseLectureFile}>
-          Open a lecture file…
-        </Button>
-        <Button onClick={editEmptyLecture}>
-          <Plus size={16} />
-          New lecture
-        </Button>
-      </div>
-      {drafts.length === 0 && (
-        <small>The lectures and assignments that you create or edit in this browser appear here.</small>
-      )}
-      <ul className={styles.drafts}>
-        {drafts.map((draft) => (
-          <DraftRow key={draft.id} draft={draft} />
-        ))}
-      </ul>
-    </section>
-  )
-}
-
-function DraftRow({ draft }: { draft: DraftListEntry }) {
-  const [handedOut, setHandedOut] = useState<LectureDocument>()
-  const title = formatTitleOrUntitled(draft)
-  const button = (label: string, action: (lecture: LectureDocument) => void) => (
-    <Button weight="quiet" onClick={() => withLoaded(readLectureOfDraft(draft.id), action)}>
-      {label}
-    </Button>
-  )
-  return (
-    <li className={styles.actions} aria-label={title}>
-      <bdi>
-        {title} {draft.isAssignment && <small>Assignment</small>}
-      </bdi>
-      {draft.isAssignment ? button('Hand out…', setHandedOut) : button('Present', presentLecture)}
-      <Button weight="quiet" onClick={() => void reopenDraftInEditor(draft.id)}>
-        Edit
-      </Button>
-      {draft.isAssignment ? button('Grade', openGrading) : button('Export…', openLectureExport)}
-      {handedOut && <HandOutDialog assignment={handedOut} onClose={() => setHandedOut(undefined)} />}
-    </li>
   )
 }

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs'
 import { basename } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { isInstalledPackage, packageRootUrl } from '../../library/packageFiles.ts'
 import {
   DESCRIBE_JOB_FLAG,
   MRJOB_LAUNCHER,
@@ -13,7 +14,6 @@ import { StreamingTaskError } from '../../protocols/mapreduce/streaming/streamin
 import { explainPythonError } from '../../protocols/python/explainPythonError.ts'
 import { type CommandLine, findPython } from '../findPython.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
-import { isInstalledPackage, packageRootUrl } from '../portable/packageFiles.ts'
 import { isRegularFile } from '../streaming/run/findProgram.ts'
 
 const RUNTIME_FOLDER = isInstalledPackage ? 'lib/mrjob-python/' : 'src/protocols/mapreduce/mrjob/runtime/'

@@ -22,7 +22,7 @@ export async function serveUntilInterrupted(
   handleRequest: RequestHandler,
   onListening: (url: string) => void | Promise<void>,
 ): Promise<void> {
-  const server = createServer((request, response) => void handleRequest(request, response))
+  const server = createServer(handleRequest)
   await listen(server, address)
   await onListening(`http://${address.host}:${(server.address() as AddressInfo).port}/${address.page}`)
   await Promise.race([once(process, 'SIGINT'), once(process, 'SIGTERM')])

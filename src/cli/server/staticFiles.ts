@@ -1,103 +1,56 @@
-import { readdirSync } from 'node:fs'
-import { readFile, stat } from 'node:fs/promises'
+import { existsSync, readdirSync } from 'node:fs'
 import type { IncomingMessage, ServerResponse } from 'node:http'
-import { basename, extname, join, relative, sep } from 'node:path'
-import { promisify } from 'node:util'
-import { gzip } from 'node:zlib'
-import { indexItemsBy } from '../../engine/text/collections.ts'
-import { InputError } from '../portable/inputError.ts'
+import { basename, join } from 'node:path'
+import compression from '@polka/compression'
+import sirv from 'sirv'
+import { InputError } from '../../library/inputError.ts'
 
-export type RequestHandler = (request: IncomingMessage, response: ServerResponse) => Promise<void>
+export type RequestHandler = (request: IncomingMessage, response: ServerResponse) => void
 
-const CONTENT_TYPES: Readonly<Record<string, string>> = {
-  '.css': 'text/css; charset=utf-8',
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml',
-  '.txt': 'text/plain; charset=utf-8',
-  '.wasm': 'application/wasm',
-  '.webmanifest': 'application/manifest+json',
-  '.webp': 'image/webp',
-  '.woff2': 'font/woff2',
-  '.zip': 'application/zip',
-}
-
-/** Fonts, pictures and archives are compressed already. */
-const COMPRESSIBLE_FILE = /\.(css|html|js|json|svg|txt|webmanifest)$/
-
-const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
-  /\bgzip\b(?!\s*;\s*q=0(\.0*)?\s*(,|$))/i.test(headers['accept-encoding'] ?? '')
-
-/** Returns a function that compresses each version of a file only once. */
-function createCompressedFileCache(): (file: string, version: string) => Promise<Buffer> {
-  const cache = new Map<string, { version: string; content: Buffer }>()
-  return async (file, version) => {
-    const cached = cache.get(file)
-    if (cached?.version === version) return cached.content
-    const content = await promisify(gzip)(await readFile(file))
-    cache.set(file, { version, content })
-    return content
-  }
-}
-
-/** Returns a request handler that serves only the files that are in `folder` at the time of this call. */
+/** Returns a request handler that serves the current files of `folder`. Throws an InputError if it does not exist. */
 export function createStaticFileHandler(folder: string): RequestHandler {
-  const files = indexItemsBy(listServedFiles(folder), (file) => urlPathOf(folder, file))
-  const readCompressed = createCompressedFileCache()
-  return async (request, response) => {
+  requireFolder(folder)
+  const compress = compression({ threshold: 1 })
+  const serve = sirv(folder, {
+    // Look up each file when it is requested, because a build may replace the site.
+    dev: true,
+    etag: true,
+    extensions: [],
+    // Asset names contain a content hash. Any other file may change in an update.
+    setHeaders(response, path) {
+      response.setHeader('Cache-Control', path.startsWith('/assets/') ? 'max-age=31536000, immutable' : 'no-cache')
+      // A browser shows a text file without a charset in a legacy code page.
+      if (path.endsWith('.txt')) response.setHeader('Content-Type', 'text/plain; charset=utf-8')
+    },
+  })
+  return (request, response) => {
     response.setHeader('X-Content-Type-Options', 'nosniff')
     // A sandboxed iframe has an opaque origin, so its script requests are cross-origin. All served files are public.
     response.setHeader('Access-Control-Allow-Origin', '*')
-    if (request.method !== 'GET' && request.method !== 'HEAD') {
-      response.writeHead(405, { Allow: 'GET, HEAD' }).end()
-      return
-    }
+    response.setHeader('Vary', 'Accept-Encoding')
+    if (request.method !== 'GET' && request.method !== 'HEAD')
+      return void response.writeHead(405, { Allow: 'GET, HEAD' }).end()
     const path = (request.url ?? '').replace(/\?.*$/, '')
-    if (files.has(`${path}/index.html`)) {
-      // Redirect to the URL with a trailing slash, so that relative links in the folder's index page work.
-      response.writeHead(302, { Location: `${basename(path)}/` }).end()
-      return
-    }
-    const file = files.get(path.endsWith('/') ? `${path}index.html` : path)
-    try {
-      if (file === undefined) throw new Error('File not found')
-      const { size, mtimeMs } = await stat(file)
-      const isCompressed = COMPRESSIBLE_FILE.test(file) && acceptsGzip(request)
-      const version = `"${size}-${Math.round(mtimeMs)}${isCompressed ? '-gzip' : ''}"`
-      response.setHeader('ETag', version)
-      response.setHeader('Vary', 'Accept-Encoding')
-      // Asset names contain a content hash. Any other file may change in an update.
-      const isImmutable = path.startsWith('/assets/')
-      response.setHeader('Cache-Control', isImmutable ? 'max-age=31536000, immutable' : 'no-cache')
-      if (request.headers['if-none-match'] === version) {
-        response.writeHead(304).end()
-        return
-      }
-      const content = await (isCompressed ? readCompressed(file, version) : readFile(file))
-      response.writeHead(200, {
-        ...(isCompressed && { 'Content-Encoding': 'gzip' }),
-        'Content-Type': CONTENT_TYPES[extname(file)] ?? 'application/octet-stream',
-        'Content-Length': content.length,
-      })
-      response.end(request.method === 'HEAD' ? undefined : content)
-    } catch {
+    // Redirect to the URL with a trailing slash, so that relative links in the folder's index page work.
+    if (/^(?:\/[\w-]+)+$/.test(path) && existsSync(join(folder, path, 'index.html')))
+      return void response.writeHead(302, { Location: `${basename(path)}/` }).end()
+    request.url = path.endsWith('/') ? `${path}index.html` : path
+    // A range refers to the uncompressed file, and the app never needs one.
+    delete request.headers.range
+    // The library does not read weights, and the weight 0 means that the client refuses gzip.
+    if (!/\bgzip\s*;\s*q=0(?![.0]*[1-9])/.test(request.headers['accept-encoding'] ?? '')) compress(request, response)
+    serve(request, response, () => {
       response.writeHead(404, { 'Content-Type': 'text/plain', 'Cache-Control': 'no-cache' }).end('Not found\n')
-    }
+    })
   }
 }
 
-/** Throws an InputError if the folder does not exist. */
-export function listServedFiles(folder: string): string[] {
-  try {
-    return readdirSync(folder, { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => join(entry.parentPath, entry.name))
-  } catch {
+export function requireFolder(folder: string): void {
+  if (!existsSync(folder))
     throw new InputError([{ path: folder, text: 'this folder does not exist; run npm run build to create it' }])
-  }
 }
 
-const urlPathOf = (folder: string, file: string) =>
-  `/${relative(folder, file).split(sep).map(encodeURIComponent).join('/')}`
+export const listServedFiles = (folder: string): string[] =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name))

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { isInstalledPackage, packageRootUrl } from '../../library/packageFiles.ts'
 import {
   formatPysparkRequest,
   type PysparkReply,
@@ -12,7 +13,6 @@ import {
 } from '../../protocols/spark/python/pythonRequest.ts'
 import { findPython } from '../findPython.ts'
 import { getUserWorkingDirectory } from '../installation.ts'
-import { isInstalledPackage, packageRootUrl } from '../portable/packageFiles.ts'
 
 const RUNTIME_FOLDER = isInstalledPackage ? 'lib/spark-python/' : 'src/protocols/spark/python/runtime/'
 const INSTALL_ADVICE = 'Install Python 3.9 or later, or set PYSPARK_PYTHON.'

@@ -2,9 +2,12 @@ import { readFileSync, statSync } from 'node:fs'
 import { basename, isAbsolute, relative, resolve, sep } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import * as v from 'valibot'
+import { escapeDataFile } from '../../engine/input/dataFile.ts'
 import { formatErrorLines, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../engine/scenario/parse.ts'
 import { catchUserCodeError, UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { InputError, throwIfInputIsInvalid } from '../../library/inputError.ts'
+import { readBundledTextFile } from '../../library/packageFiles.ts'
 import { sumOverItems } from '../../protocols/collections.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../protocols/spark/config.ts'
 import {
@@ -29,8 +32,6 @@ import { parseCliArguments, parseIntegerOption, validateCliOptions } from '../ar
 import { readInputText } from '../input.ts'
 import { cliCommandPrefix, getUserWorkingDirectory, resolveInputPath } from '../installation.ts'
 import { writeOutputFile, writeStdout } from '../output.ts'
-import { InputError, throwIfInputIsInvalid } from '../portable/inputError.ts'
-import { readBundledTextFile } from '../portable/packageFiles.ts'
 import { checkScenarioPathIsWritable } from '../streaming/saveScenario.ts'
 import { runWithLocalPython } from './localPython.ts'
 
@@ -90,9 +91,9 @@ const INPUT_TOO_LARGE = `The input is larger than ${SPARK_INPUT_LIMITS.bytes / 1
 
 /** A scenario holds the decompressed text of a .gz file. */
 function readInputFile(path: string): string {
-  if (!path.endsWith('.gz')) return readFileSync(path, 'utf8')
+  if (!path.endsWith('.gz')) return escapeDataFile(readFileSync(path))
   try {
-    return gunzipSync(readFileSync(path), { maxOutputLength: SPARK_INPUT_LIMITS.bytes }).toString()
+    return escapeDataFile(gunzipSync(readFileSync(path), { maxOutputLength: SPARK_INPUT_LIMITS.bytes }))
   } catch (error) {
     throw new UserCodeError(error instanceof RangeError ? INPUT_TOO_LARGE : `${basename(path)} is damaged.`)
   }

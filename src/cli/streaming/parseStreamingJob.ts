@@ -1,4 +1,5 @@
 import { basename } from 'node:path'
+import { throwIfInputIsInvalid } from '../../library/inputError.ts'
 import {
   checkCombinerKeys,
   parseJobSettings,
@@ -12,7 +13,6 @@ import type {
   StreamingJob,
 } from '../../protocols/mapreduce/streaming/streamingJob.ts'
 import { isWindows, withForwardSlashes } from '../platform.ts'
-import { throwIfInputIsInvalid } from '../portable/inputError.ts'
 
 /** Builds a job from its flags, without reading any file. Throws an InputError that lists every mistake. */
 export function parseStreamingJob(flags: StreamingFlagValues): {

@@ -1,6 +1,7 @@
 import { accessSync, constants, readFileSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
+import { InputError } from '../../library/inputError.ts'
 import { withPrerecordedJobKeySteps } from '../../narration/mapreduce/recordedKeySteps.ts'
 import { PRERECORDED_JOB_LIMITS, prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import {
@@ -12,7 +13,6 @@ import {
 import type { StreamingJob } from '../../protocols/mapreduce/streaming/streamingJob.ts'
 import type { StreamingJobCaptureLimits } from '../../protocols/mapreduce/streaming/streamingResult.ts'
 import { writeOutputFile } from '../output.ts'
-import { InputError } from '../portable/inputError.ts'
 
 export const JOB_CAPTURE_LIMITS_FOR_SCENARIO: StreamingJobCaptureLimits = { maxBytes: PRERECORDED_JOB_LIMITS.bytes }
 

@@ -15,7 +15,7 @@ interface ActionSequence {
 }
 
 /** Actions that affect nodes or the network regardless of what the nodes are doing. */
-export const ENVIRONMENT_ACTION_VERBS = ['crash', 'fail', 'recover', 'partition', 'heal', 'advance']
+export const ENVIRONMENT_ACTION_VERBS = ['crash', 'recover', 'partition', 'heal', 'advance']
 
 /**
  * Groups equal actions into one sequence, because swapping equal actions changes nothing. An action that is in both

@@ -29,7 +29,7 @@ export type TimerCategory = 'work' | 'timeout' | 'periodic' | 'watch' | 'never'
 export type UndecidedLivenessReason = 'user' | 'approximation'
 
 /** A protocol's settings for the model checker. They select the relevant transitions and merge equivalent states. */
-export interface ModelCheckSpec<S, M, T> {
+export interface ModelCheckSpec<S, M, T, Action extends ScenarioAction = ScenarioAction> {
   /**
    * True for arbitrary code, such as a protocol that the user wrote. The search then makes no simplifying assumptions:
    *
@@ -53,7 +53,7 @@ export interface ModelCheckSpec<S, M, T> {
    */
   readonly losesUndeliverableMessages?: boolean
   /** Actions that the search tries at any time, once for each entry, in addition to the scenario's actions. */
-  readonly extraActions?: readonly ScenarioAction[]
+  readonly extraActions?: readonly Action[]
   /**
    * Returns the category of a timer. By default, a timer that was set as "foreground" (such as a request timeout) is a
    * `timeout`, and one set as "background" (such as a heartbeat) is `periodic`.
@@ -81,7 +81,7 @@ export interface ModelCheckSpec<S, M, T> {
    * message is in flight. States with equal keys count as one. No handler ever runs on a key, so the key may renumber
    * IDs that several nodes share, which `canonicalState` must not do.
    */
-  stateKey?(context: AmpleSetContext<S, M, T>): string | undefined
+  stateKey?(context: AmpleSetContext<S, M, T, Action>): string | undefined
   /** Whether periodic timers may fire any number of times. If so, the search ignores their usual limit, `rounds`. */
   readonly hasUnlimitedRounds?: boolean
   /**
@@ -96,21 +96,21 @@ export interface ModelCheckSpec<S, M, T> {
   /** Interchangeable nodes. Two states count as one if they differ only by a permutation of these nodes. */
   readonly symmetricNodes?: readonly Address[]
   /** Whether an unscripted action, such as a crash, may be tried in this state. By default, every action may. */
-  allows?(action: ScenarioAction, world: World<S>): boolean
+  allows?(action: Action, world: World<S>): boolean
   /**
    * Whether the only purpose of a scenario action is to force a certain order of events. The search omits such actions,
    * because it tries every order anyway.
    */
-  isOrderingOnly?(action: ScenarioAction): boolean
+  isOrderingOnly?(action: Action): boolean
   /** Actions that the search may try at any time, such as maintenance. A scenario can override this default list. */
-  readonly may?: readonly ScenarioAction[]
+  readonly may?: readonly Action[]
   /** A short description of `may`, for lists that are too long to show. */
   readonly mayDescription?: string
   /**
    * An action that stops the protocol's timers. It runs before the search, and all messages in flight are then
    * delivered. The search starts from the resulting state.
    */
-  readonly first?: ScenarioAction
+  readonly first?: Action
   /**
    * Whether each operation finishes before the next starts, so that only the order of whole operations varies. This
    * default is ignored if the scenario lists its own extra actions for the model checker (`Scenario.may`).
@@ -136,7 +136,7 @@ export interface ModelCheckSpec<S, M, T> {
   /** Returns warnings that the search's result may prove less than it seems to, one or two sentences each. */
   findWarnings?(coverage: ExploredNodeStates<S>): readonly string[]
   /** Rules that make the search smaller without changing its verdict. A search with `--plain` ignores them. */
-  readonly reduction?: StateSpaceReductionRules<S, M, T>
+  readonly reduction?: StateSpaceReductionRules<S, M, T, Action>
 }
 
 /** The part of the state space that a search has seen. */
@@ -148,7 +148,7 @@ export interface ExploredNodeStates<S> {
 }
 
 /** A lab's rules for making a search smaller. Tests check that each rule leaves the search's verdict unchanged. */
-export interface StateSpaceReductionRules<S, M, T> {
+export interface StateSpaceReductionRules<S, M, T, Action extends ScenarioAction = ScenarioAction> {
   /**
    * Returns an ample set (Peled, 1993): some of the context's messages and `work` timers, which the search then tries
    * instead of all enabled transitions. Returns undefined if all transitions must be tried. The lab guarantees:
@@ -164,16 +164,16 @@ export interface StateSpaceReductionRules<S, M, T> {
    * The model checker itself adds the transitions that lose or duplicate the set's messages. It also ensures that no
    * transition is postponed forever (the cycle proviso).
    */
-  ampleSet?(context: AmpleSetContext<S, M, T>): readonly (PendingMessage<M> | PendingTimer<T>)[] | undefined
+  ampleSet?(context: AmpleSetContext<S, M, T, Action>): readonly (PendingMessage<M> | PendingTimer<T>)[] | undefined
   /**
    * True if the ample sets break the invisibility condition above, but the lab can show in another way that no
    * violation is missed. The search then checks the property after every event.
    */
   readonly hasVisibleAmpleEvents?: boolean
   /** Overrides `ModelCheckSpec.stateKey` for the states for which this function returns a key. */
-  readonly stateKey?: ModelCheckSpec<S, M, T>['stateKey']
+  readonly stateKey?: ModelCheckSpec<S, M, T, Action>['stateKey']
   /** Whether firing the failure detectors would lead to an equivalent state. The search then skips them. */
-  areFailureDetectorsIdle?(context: AmpleSetContext<S, M, T>): boolean
+  areFailureDetectorsIdle?(context: AmpleSetContext<S, M, T, Action>): boolean
   /** Removes more irrelevant data from a node's state, after `ModelCheckSpec.canonicalState` has run. */
   readonly canonicalState?: ModelCheckSpec<S, M, T>['canonicalState']
   /** A message is removed if this function or the spec's own `isMessageRelevant` returns false. */
@@ -192,7 +192,7 @@ export interface StateSpaceReductionRules<S, M, T> {
    * Whether the search can omit a scenario action and still cover the same runs. Examples are an action
    * that delays a message, and an action that the search may already try at any time.
    */
-  hasNoEffect?(action: ScenarioAction): boolean
+  hasNoEffect?(action: Action): boolean
   /** Replaces the spec's own `relevantResult`. */
   readonly relevantResult?: ModelCheckSpec<S, M, T>['relevantResult']
   /** Whether the property can still depend on the fact that `earlier` returned before `later` started. */
@@ -220,7 +220,7 @@ export interface PendingTimer<T> {
 }
 
 /** The state for which a lab chooses an ample set. The fields are computed only when they are read. */
-export interface AmpleSetContext<S, M, T> {
+export interface AmpleSetContext<S, M, T, Action extends ScenarioAction = ScenarioAction> {
   readonly world: RunningWorld<S>
   /** A message that is in flight twice is listed twice. */
   readonly messages: readonly PendingMessage<M>[]
@@ -229,7 +229,7 @@ export interface AmpleSetContext<S, M, T> {
   /** The pending timeouts, periodic timers and failure detectors. They cannot be part of an ample set. */
   readonly otherTimers: readonly PendingTimer<T>[]
   /** The actions that can still start: the remaining scripted actions, and those that may happen at any time. */
-  readonly actions: readonly ScenarioAction[]
+  readonly actions: readonly Action[]
   /** How many more faults and timer events of each kind the bounds allow. */
   readonly faultsLeft: FaultBounds
 }

@@ -13,8 +13,6 @@ export interface ReportedModelCheckBounds {
   readonly text: string
 }
 
-const CRASH_VERBS = ['crash', 'fail']
-
 export function describeModelCheckBounds<S, M, T, C>(
   query: Omit<ModelCheckQuery<S, M, T, C>, 'run'>,
 ): ReportedModelCheckBounds {
@@ -30,8 +28,8 @@ export function describeModelCheckBounds<S, M, T, C>(
   const { crashes, losses, duplicates, timeouts, rounds } = bounds
   const atMost = (count: number, one: string, many = `${one}s`) =>
     count === 0 ? `no ${many}` : `at most ${formatCountWithSeparators(count, one, many)}`
-  const canCrashFreely = scenario.may?.some((action) => CRASH_VERBS.includes(action.do))
-  const extra = scenario.actions.some((action) => CRASH_VERBS.includes(action.do)) ? 'extra ' : ''
+  const canCrashFreely = scenario.may?.some((action) => action.do === 'crash')
+  const extra = scenario.actions.some((action) => action.do === 'crash') ? 'extra ' : ''
   const parts = [
     ...ownBounds.map(({ value, unit }) => atMost(value, unit)),
     canCrashFreely ? 'any number of crashes' : atMost(crashes, `${extra}crash`, `${extra}crashes`),

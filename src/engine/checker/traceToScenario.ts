@@ -5,7 +5,7 @@ import type { Address, OperationId } from '../kernel/role.ts'
 import { isNodeUp } from '../kernel/world.ts'
 import { areSeparatedByPartition } from '../network/partition.ts'
 import { ScenarioRun } from '../run/run.ts'
-import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
+import type { Scenario, ScenarioAction, TimerOfAction } from '../scenario/scenario.ts'
 import { UserCodeError } from '../scenario/userCodeError.ts'
 import { addToCount, isObjectOrArray } from '../text/collections.ts'
 import type { ModelCheckTrace, ModelCheckTransition } from './modelCheckResult.ts'
@@ -80,7 +80,7 @@ export function convertTraceToScenario<S, M, T, C>(
 }
 
 /** After one of these actions, a message in flight may be unable to reach its receiver. */
-const DISCONNECTING_ACTIONS = ['crash', 'fail', 'partition']
+const DISCONNECTING_ACTIONS = ['crash', 'partition']
 
 /** Returns the random choices that the nodes made before the search started. */
 function choicesBeforeSearch<S, M, T, C>({ protocol, scenario, run }: ModelCheckQuery<S, M, T, C>): number[] {
@@ -120,7 +120,7 @@ class TraceTranslator<S, M, T, C> {
       case 'act':
         return transition.action
       case 'fire':
-        return { do: 'fire', node: transition.node, timer: this.#translated(transition.timer) }
+        return { do: 'fire', node: transition.node, timer: this.#translated(transition.timer) as TimerOfAction }
       default:
         return { do: transition.do, message: this.#find(transition) }
     }

@@ -22,7 +22,7 @@ export function encodeUtf8(text: string): ByteString {
 }
 
 /** Converts a buffer to a byte string. */
-function bytesOf(buffer: Uint8Array): ByteString {
+export function bytesOf(buffer: Uint8Array): ByteString {
   const parts: string[] = []
   for (let at = 0; at < buffer.length; at += MAX_CALL_ARGUMENTS) {
     parts.push(String.fromCharCode(...buffer.subarray(at, at + MAX_CALL_ARGUMENTS)))
@@ -30,7 +30,11 @@ function bytesOf(buffer: Uint8Array): ByteString {
   return parts.join('')
 }
 
+/** Converts a byte string to a buffer. */
+export const bufferOf = (bytes: ByteString): Uint8Array<ArrayBuffer> =>
+  Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))
+
 /** Decodes a UTF-8 byte string. Invalid bytes become U+FFFD. */
 export function decodeUtf8(bytes: ByteString): string {
-  return isAscii(bytes) ? bytes : decoder.decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0)))
+  return isAscii(bytes) ? bytes : decoder.decode(bufferOf(bytes))
 }

@@ -1,5 +1,7 @@
 import * as v from 'valibot'
+import type { ScenarioKeyStep } from '../scenario/scenario.ts'
 import {
+  goalCheckListSchema,
   integerSchema,
   keyStepSchema,
   limitedListSchema,
@@ -24,6 +26,7 @@ export const LECTURE_SCREEN_LIMITS = {
   how: 120,
   hiddenInput: 20_000,
   points: 1_000,
+  earlierValues: 1_000,
 } as const
 
 const limits = LECTURE_SCREEN_LIMITS
@@ -68,18 +71,26 @@ const choice = strictObjectSchema({
     'The reason why the choice is correct or wrong. Only a students’ copy may omit it.',
     explanation,
   ),
+  earlier_texts: optionalField(
+    'In an assignment, the earlier wordings. A hand-in with one of them counts as this choice.',
+    limitedListSchema(textSchema(limits.choice), limits.earlierValues, 'wordings'),
+  ),
+  earlier_hashes: optionalField(
+    'Only in a students’ copy: the hashes of `earlier_texts`.',
+    limitedListSchema(integerSchema(0, 2 ** 32), limits.earlierValues, 'hashes'),
+  ),
 })
 
 const goal = strictObjectSchema({
   says: withDescription('The goal, in one sentence.', textSchema(limits.goal)),
-  check: runResultCheckListSchema('The conditions that the page, or the end of the run, must meet.'),
+  check: goalCheckListSchema('The conditions that the page, or the end of the run, must meet.'),
   ever: optionalField('If true, the goal is met if its conditions hold at any step of the run.', v.boolean()),
   misses: optionalField(
     'Reasons for missing the goal, each with `says` and `check`. The first reason whose checks pass is shown.',
     limitedListSchema(
       strictObjectSchema({
         says: withDescription('The reason.', explanation),
-        check: runResultCheckListSchema('The conditions under which the reason is true.', 0),
+        check: goalCheckListSchema('The conditions under which the reason is true.', 0),
       }),
       10,
       'reasons',
@@ -147,6 +158,10 @@ const task = strictObjectSchema({
     'In an assignment, a second input text for the grader. On it, the student’s `functions` must give the same output as those of the `solution`.',
     textSchema(limits.hiddenInput),
   ),
+  generates_input: optionalField(
+    'Only in a prepared assignment, which is public: in place of a `hidden_input`, the grader generates an input from each answer.',
+    v.literal(true),
+  ),
   solution: optionalField(
     'A sample solution: `actions` to add or `config` fields to change in a run, or `at` for a page.',
     strictObjectSchema({
@@ -171,6 +186,14 @@ export const lectureKeyStepSchema = strictObjectSchema({
     'In a run, the step to show, as in the key steps of a scenario. On a page, the part of the URL after the name of the page. For a practice problem, its seed (by default, each student gets a new problem).',
     textSchema(2_000),
   ),
+  earlier_at: optionalField(
+    'The earlier seeds of an assignment’s problem, with "" for personal numbers. Answers to those problems still count.',
+    limitedListSchema(
+      v.pipe(v.string(), v.regex(/^\d{0,15}$/, 'a seed such as "4821", or ""')),
+      limits.earlierValues,
+      'seeds',
+    ),
+  ),
   check: v.optional(
     runResultCheckListSchema('Conditions that the run or page must meet for the headline to be true.', 0),
     [],
@@ -183,3 +206,7 @@ export const lectureKeyStepSchema = strictObjectSchema({
   answer: optionalField('If true, the screen shows the answer to the question before it.', v.boolean()),
   task: optionalField('Makes the headline a task, which the student solves by changing the run or page.', task),
 })
+
+/** Keeps only the fields that the key steps of a scenario can have. */
+export const toScenarioKeyStep = (keyStep: ScenarioKeyStep): ScenarioKeyStep =>
+  Object.fromEntries(Object.entries(keyStep).filter(([name]) => name in keyStepSchema.entries)) as ScenarioKeyStep

@@ -1,5 +1,6 @@
-import { type Scenario, toScenarioDocument } from '../scenario/scenario.ts'
-import type { LectureKeyStep } from './lectureKeyStep.ts'
+import { withoutGuessedSubjects } from '../scenario/guessedSubjects.ts'
+import { type Scenario, type ScenarioKeyStep, toScenarioDocument } from '../scenario/scenario.ts'
+import type { LectureKeyStep, ScreenKind } from './lectureKeyStep.ts'
 
 export const LECTURE_SCHEMA_VERSION = 'clusterscope-lecture/1'
 
@@ -24,6 +25,8 @@ export interface AssignmentSettings {
   readonly hints?: boolean
   /** True in the students' copy, which has no answers and cannot be used for grading. */
   readonly student_copy?: true
+  /** The ISO time of the last change in the editor. Built-in assignments and files of version 1.0 have none. */
+  readonly changed_at?: string
 }
 
 export const isStudentCopy = (lecture: LectureDocument | undefined): boolean =>
@@ -37,9 +40,31 @@ export interface LectureSection {
   readonly stops: readonly LectureStop[]
 }
 
-/** One run or page of a lecture. Exactly one of `scenario`, `page`, `text` and `practice` is present. */
-export interface LectureStop {
-  readonly id: string
+/** The content that a stop shows. Code that only looks up a stop's `scenario`, `page` or `practice` needs no kind. */
+export type StopSource =
+  /** The name of a built-in scenario, or a whole scenario. */
+  | Source<'run', { readonly scenario: string | Scenario }>
+  /** A page that is not a run, as `LAB/PAGE`. */
+  | Source<'page', { readonly page: string }>
+  /** No figure. Each key step is a text screen or a question. */
+  | Source<'text', object>
+  /** The ID of a type of practice problem. */
+  | Source<'practice', { readonly practice: string }>
+
+type Source<Kind, Fields> = { readonly kind: Kind } & Fields & {
+    readonly [Other in Exclude<'scenario' | 'page' | 'practice', keyof Fields>]?: undefined
+  }
+
+export type StopKind = StopSource['kind']
+
+/** Whether a stop shows a run or a page, whose results a key step can check and a task can change. */
+export const hasFigure = ({ kind }: StopSource): boolean =>
+  ({ run: true, page: true, text: false, practice: false })[kind]
+
+/** One run, page, text or practice problem of a lecture. */
+export type LectureStop<KeyStep = LectureKeyStep> = { readonly id: string } & StopFields<KeyStep> & StopSource
+
+export interface StopFields<KeyStep = LectureKeyStep> {
   /** A short name. Each screen of the stop shows it after the section's title. */
   readonly title: string
   /** The question that this part of the lecture answers, shown in the lecture's overview. */
@@ -52,16 +77,8 @@ export interface LectureStop {
   readonly optional?: boolean
   /** If true, the short version of the lecture leaves out this stop. */
   readonly extended?: boolean
-  /** The name of a built-in scenario, or a whole scenario. */
-  readonly scenario?: string | Scenario
-  /** A page that is not a run, as `LAB/PAGE`. */
-  readonly page?: string
-  /** True if the stop has no figure. Each of its key steps is then a text screen or a question. */
-  readonly text?: true
-  /** The ID of a type of practice problem. */
-  readonly practice?: string
   /** The key steps. If this stop shows a page instead of a run, each key step's `at` holds the page's URL state. */
-  readonly beats: readonly LectureKeyStep[]
+  readonly beats: readonly KeyStep[]
 }
 
 /** One projected screen: a section's title, or a key step. The fields are indexes into the lecture's lists. */
@@ -83,13 +100,35 @@ export function countNonOptionalLectureStops({ sections }: LectureDocument): num
   return sections.flatMap(({ stops }) => stops).filter(({ optional }) => !optional).length
 }
 
-/** Converts a lecture to the JSON value of its file. */
+/** The fields that tell a kind in a file, unless its own fields, such as `choices`, already do. */
+const SCREEN_MARKS: Record<ScreenKind, object> = {
+  plain: {},
+  question: {},
+  answer: { answer: true },
+  task: {},
+  problem: {},
+}
+const STOP_MARKS: Record<StopKind, object> = { run: {}, page: {}, text: { text: true }, practice: {} }
+
+/** Keeps the order of the fields, because links and hashes depend on it. */
+const replaceKind = (value: object, marks: object): object =>
+  Object.fromEntries(Object.entries(value).flatMap((field) => (field[0] === 'kind' ? Object.entries(marks) : [field])))
+
+export const keyStepWithoutKind = (keyStep: LectureKeyStep): ScenarioKeyStep =>
+  replaceKind(keyStep, SCREEN_MARKS[keyStep.kind]) as ScenarioKeyStep
+
+/** Converts a stop to its JSON value in a file, without the fields that exist only in memory. */
+export function stopToJsonValue(stop: LectureStop): object {
+  const beats = stop.beats.map(withoutGuessedSubjects).map(keyStepWithoutKind)
+  const scenario = typeof stop.scenario === 'object' && { scenario: toScenarioDocument(stop.scenario) }
+  return replaceKind({ ...stop, ...scenario, beats }, STOP_MARKS[stop.kind])
+}
+
+/** Converts a lecture to the JSON value of its file. Every file, link and stored copy of a lecture is this value. */
 export function lectureToJsonValue(lecture: LectureDocument): unknown {
-  const toFileStop = (stop: LectureStop) =>
-    typeof stop.scenario === 'object' ? { ...stop, scenario: toScenarioDocument(stop.scenario) } : stop
   return {
     ...lecture,
-    sections: lecture.sections.map((section) => ({ ...section, stops: section.stops.map(toFileStop) })),
+    sections: lecture.sections.map((section) => ({ ...section, stops: section.stops.map(stopToJsonValue) })),
   }
 }
 

@@ -1,10 +1,10 @@
 import { fnv1aHash } from '../text/fnv1aHash.ts'
-import type { LectureDocument, LectureSection, LectureStop } from './lecture.ts'
-import type { LectureKeyStep } from './lectureKeyStep.ts'
+import type { LectureDocument, LectureSection, StopFields, StopSource } from './lecture.ts'
+import { type ItemKind, isItemKind, type LectureKeyStep } from './lectureKeyStep.ts'
 
 type WithOptionalId<Item> = Omit<Item, 'id'> & { readonly id?: string | undefined }
 
-export type LectureStopWithOptionalId = WithOptionalId<LectureStop>
+export type LectureStopWithOptionalId = { readonly id?: string | undefined } & StopFields & StopSource
 
 export interface LectureSectionWithOptionalIds extends Omit<WithOptionalId<LectureSection>, 'stops'> {
   readonly stops: readonly LectureStopWithOptionalId[]
@@ -33,8 +33,7 @@ export function deriveIdFromTitle(title: string): string {
 }
 
 /** Returns the ID of a question, task or problem whose file gives it none. This rule must never change either. */
-export const deriveIdFromHeadline = (kind: 'question' | 'task' | 'problem', claim: string): string =>
-  `${kind}-${hashTextForId(claim)}`
+export const deriveIdFromHeadline = (kind: ItemKind, claim: string): string => `${kind}-${hashTextForId(claim)}`
 
 type Titled = { readonly title: string }
 
@@ -79,9 +78,9 @@ export function withLectureIds(lecture: LectureWithOptionalIds): LectureDocument
     return Object.assign({ id }, item, { id })
   }
   function withKeyStepId(keyStep: LectureKeyStep, { practice }: LectureStopWithOptionalId): LectureKeyStep {
-    if (keyStep.choices || keyStep.task)
-      return withId(keyStep, deriveIdFromHeadline(keyStep.choices ? 'question' : 'task', keyStep.claim))
-    return practice && lecture.assignment ? withId(keyStep, deriveIdFromHeadline('problem', practice)) : keyStep
+    const { kind, claim } = keyStep
+    const isItem = isItemKind(kind, lecture.assignment !== undefined)
+    return isItem ? withId(keyStep, deriveIdFromHeadline(kind, practice ?? claim)) : keyStep
   }
   const idsOfTitles = lecture.sections.flatMap(({ stops }) => stops.map(({ title }) => deriveIdFromTitle(title)))
   const sections = lecture.sections.map((section) => ({

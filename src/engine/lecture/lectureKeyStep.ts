@@ -1,19 +1,67 @@
 import type { AllowedChallengeAction, RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
 
-/** One screen of a lecture. It has at most one of `choices` and `task`. */
-export interface LectureKeyStep extends ScenarioKeyStep {
-  /** Identifies a question, a task, or an assignment's practice problem. Other screens have no ID. */
+interface CommonFields extends ScenarioKeyStep {
+  /** Only an item (see `isItemKind`) has an ID. */
   readonly id?: string
-  /** The points of an assignment's item. The default is 1. */
-  readonly points?: number
   /** The content below the headline of a text screen, or beside the figure of a run or page. */
   readonly body?: TextScreenBody
-  /** Makes the headline a question. */
-  readonly choices?: readonly QuestionChoice[]
-  /** If true, the screen shows the answer to the question before it, so the choices stay visible. */
-  readonly answer?: boolean
-  readonly task?: LectureTask
 }
+
+interface ItemFields extends CommonFields {
+  /** The points in an assignment. The default is 1. */
+  readonly points?: number
+}
+
+interface PlainKeyStep extends CommonFields {
+  readonly kind: 'plain'
+}
+
+interface QuestionKeyStep extends ItemFields {
+  readonly kind: 'question'
+  readonly choices: readonly QuestionChoice[]
+}
+
+/** Shows the answer to the question before it, so the choices stay visible. */
+interface AnswerKeyStep extends CommonFields {
+  readonly kind: 'answer'
+}
+
+export interface TaskKeyStep extends ItemFields {
+  readonly kind: 'task'
+  readonly task: LectureTask
+}
+
+/** A problem of a practice stop. Its `at` is the seed, or "" if each student gets other numbers. */
+interface ProblemKeyStep extends ItemFields {
+  readonly kind: 'problem'
+  readonly body?: undefined
+  /** The values that `at` had before in an assignment. Answers to those problems still count. */
+  readonly earlier_at?: readonly string[]
+}
+
+/** One screen of a lecture. Files have no `kind`: `withKinds` assigns it, and `lectureToJsonValue` removes it. */
+export type LectureKeyStep = PlainKeyStep | QuestionKeyStep | AnswerKeyStep | TaskKeyStep | ProblemKeyStep
+
+export type ScreenKind = LectureKeyStep['kind']
+
+/** The kinds of screens that can earn points. */
+export type ItemKind = Exclude<ScreenKind, 'plain' | 'answer'>
+
+/** Whether screens of this kind have an ID and may have points. */
+export function isItemKind(kind: ScreenKind, isAssignment: boolean): kind is ItemKind {
+  return { plain: false, question: true, answer: false, task: true, problem: isAssignment }[kind]
+}
+
+/** Whether an answer screen may follow a screen of this kind, whose figure must then show no conclusions. */
+export function isQuestionKind(kind: ScreenKind | undefined): boolean {
+  return { plain: false, question: true, answer: false, task: false, problem: false }[kind ?? 'plain']
+}
+
+/** The key steps of a run come from its scenario, or from the lecture that shows it. */
+export const isLectureKeyStep = (keyStep: ScenarioKeyStep): keyStep is LectureKeyStep => 'kind' in keyStep
+
+export const toLectureKeyStep = (keyStep: ScenarioKeyStep): LectureKeyStep =>
+  isLectureKeyStep(keyStep) ? keyStep : { ...keyStep, kind: 'plain' }
 
 export interface TextScreenBody {
   readonly paragraph?: string
@@ -28,6 +76,10 @@ export interface QuestionChoice {
   readonly correct?: boolean
   /** Only the students' copy of an assignment has none. */
   readonly explanation?: string
+  /** In an assignment, the texts that the choice had before. A hand-in names a choice by the text that the student saw. */
+  readonly earlier_texts?: readonly string[]
+  /** The students' copy has only hashes of the earlier texts, because the teacher may have withdrawn them on purpose. */
+  readonly earlier_hashes?: readonly number[]
 }
 
 /** Asks the student to change the run or page. A challenge provides the goals, hints and solution that are omitted. */
@@ -49,6 +101,8 @@ export interface LectureTask {
   readonly functions?: readonly string[]
   /** A second input for the job. On it, the student's functions must give the same output as the solution's. */
   readonly hidden_input?: string
+  /** In a prepared assignment, the grader generates the second input for each answer. */
+  readonly generates_input?: true
   readonly solution?: TaskSolution
 }
 

@@ -70,6 +70,10 @@ export const lectureSchema = strictObjectSchema({
     strictObjectSchema({
       hints: optionalField('If true, the students’ copy has hints.', v.boolean()),
       student_copy: optionalField('Marks the students’ copy, which has no answers.', v.literal(true)),
+      changed_at: optionalField(
+        'The time of the last change in the editor, which names this version.',
+        v.pipe(v.string(), v.isoTimestamp('a time such as "2027-01-31T09:30:00Z"')),
+      ),
     }),
   ),
   sections: withDescription('The sections, in order.', limitedListSchema(section, LECTURE_LIMITS.sections, 'sections')),

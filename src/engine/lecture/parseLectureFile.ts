@@ -16,16 +16,11 @@ import { LECTURE_LIMITS, type LectureFile, lectureSchema } from './lectureSchema
 
 type ParsedLectureFile = { readonly ok: true; readonly file: LectureFile } | ValidationFailure
 
-/** Whether a file's `schema` field names any version of the lecture format. The text does not have to be valid JSON. */
-export function looksLikeLectureFile(text: string): boolean {
-  return /"schema"\s*:\s*"clusterscope-lecture\\?\//.test(text)
-}
+/** Checks the size and the syntax of a lecture file. */
+export const parseLectureJson = (text: string) => parseJsonDocument(text, 'lecture', LECTURE_LIMITS.characters)
 
-/** Checks the size, the syntax and the schema of a lecture file. `readLecture` also validates its scenarios. */
-export function parseLectureFile(text: string): ParsedLectureFile {
-  const json = parseJsonDocument(text, 'lecture', LECTURE_LIMITS.characters)
-  if (!json.ok) return refuse(json.error)
-  const { document } = json
+/** Checks the limits and the schema of a lecture. `readLecture` also validates its scenarios. */
+export function validateLectureDocument(document: unknown): ParsedLectureFile {
   const error = findDocumentError(document)
   if (error !== undefined) return refuse(error)
   const parsed = v.safeParse(lectureSchema, document)

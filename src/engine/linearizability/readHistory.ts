@@ -51,8 +51,8 @@ export function parseOperationHistory(text: string): HistoryParseResult {
   return errors.length > 0 ? { ok: false, errors: addLineNumbersToErrorPaths(errors) } : { ok: true, operations }
 }
 
-/** Guesses from the first record whether a text is a history. */
-export function looksLikeHistory(text: string): boolean {
+/** Whether the first record of a text is an operation or an event of a history. */
+export function startsWithHistoryRecord(text: string): boolean {
   if (isTabularHistory(text)) return true
   try {
     const first = readFirstEdnOrJsonValue(text, EDN_START.test(text) ? 'edn' : 'json')

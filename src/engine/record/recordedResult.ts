@@ -4,10 +4,7 @@ import { TraceHash } from '../run/traceHash.ts'
 import { isViolation, listViolations, shouldTrackViolations, type ViolationTrackingOptions } from '../run/violations.ts'
 import type { Recorder } from './recorder.ts'
 
-/**
- * Returns the result of a recorded run. It equals the result of `simulate` for the same scenario. It is no method of
- * `Recorder`, so that the first load does not contain SHA-256.
- */
+/** Returns the result of a recorded run. It equals the result of `simulate` for the same scenario. */
 export function resultOfRecorder<S, M, T, C>(
   { protocol, scenario, run, recording }: Recorder<S, M, T, C>,
   options: ViolationTrackingOptions = {},

@@ -1,6 +1,7 @@
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { actionsBeforeStep } from '../scenario/scenario.ts'
 import { withoutItems } from '../text/collections.ts'
+import { isMessageAction, messageNameOfAction } from './commonActions.ts'
 import type { Protocol } from './protocol.ts'
 import { ScenarioRun } from './run.ts'
 import { runAndTraceEvents } from './runTrace.ts'
@@ -45,7 +46,7 @@ export function remapUserActionsByEventName<S, M, T, C>(
   before?: Scenario,
 ): ScenarioWithRenumberedActions {
   const namedActions = scenario.actions
-    .filter(({ at_event, message_name }) => at_event !== undefined || message_name !== undefined)
+    .filter((action) => action.at_event !== undefined || messageNameOfAction(action) !== undefined)
     .sort((a, b) => stepOf(a) - stepOf(b))
   const last = namedActions.at(-1)
   if (last === undefined || namedActions.length > MAX_REALIGNED_ACTIONS || stepOf(last) > MAX_STEPS) {
@@ -67,12 +68,8 @@ export function remapUserActionsByEventName<S, M, T, C>(
     ),
   })
   for (const action of namedActions) {
-    const run = runAndTraceEvents(
-      protocol,
-      withRealigned(before && strays.filter(({ message }) => message !== undefined)),
-      MAX_STEPS,
-    )
-    const comesLast = before !== undefined && action.message === undefined && endsAt(protocol, before, stepOf(action))
+    const run = runAndTraceEvents(protocol, withRealigned(before && strays.filter(isMessageAction)), MAX_STEPS)
+    const comesLast = before !== undefined && !isMessageAction(action) && endsAt(protocol, before, stepOf(action))
     const found = realignAction(comesLast ? { ...action, at_step: run.steps.length, at_event: undefined } : action, run)
     realigned.set(action, found.action)
     if (found.isStray) strays.push(found.action)
@@ -82,9 +79,9 @@ export function remapUserActionsByEventName<S, M, T, C>(
 
 /** Returns a user action with `at_event` and `message_name` set to their names in the given run. */
 export function withEventNames(action: ScenarioAction, run: EventTraceOfRun): ScenarioAction {
-  const { at_event: _, message_name: __, ...plain } = action
+  const { at_event: _, message_name: __, ...plain }: ScenarioAction & { message_name?: string } = action
   const [at_event, message_name] = namesOf(action, run)
-  return { ...plain, ...(at_event && { at_event }), ...(message_name && { message_name }) } as ScenarioAction
+  return { ...plain, ...(at_event && { at_event }), ...(message_name && { message_name }) }
 }
 
 /** Whether the run ends by `step` if the user actions at `step` and later are removed. */
@@ -97,23 +94,22 @@ function stepOf({ at_step }: ScenarioAction): number {
 }
 
 function namesOf(action: ScenarioAction, run: EventTraceOfRun): readonly (string | undefined)[] {
-  const { message } = action
   return [
     stableNameOfStep(run, stepOf(action)),
-    message === undefined ? undefined : stableNameOfMessage(run, Number(message)),
+    isMessageAction(action) ? stableNameOfMessage(run, action.message) : undefined,
   ]
 }
 
 function isAligned(action: ScenarioAction, run: EventTraceOfRun): boolean {
   const [at_event, message_name] = namesOf(action, run)
-  return at_event === action.at_event && message_name === action.message_name
+  return at_event === action.at_event && message_name === messageNameOfAction(action)
 }
 
 function realignAction(action: ScenarioAction, run: EventTraceOfRun): { action: ScenarioAction; isStray: boolean } {
   const event = action.at_event === undefined ? stepOf(action) : stableNamesOfSteps(run).indexOf(action.at_event) + 1
   const isGone = event === 0 && action.at_event !== undefined
   const at_step = Math.min(isGone ? stepOf(action) : event, run.steps.length)
-  if (action.message === undefined) return { action: withEventNames({ ...action, at_step }, run), isStray: isGone }
+  if (!isMessageAction(action)) return { action: withEventNames({ ...action, at_step }, run), isStray: isGone }
   const message = run.messages[stableNamesOfMessages(run).indexOf(String(action.message_name))]
   if (message === undefined) return { action: { ...action, at_step }, isStray: true }
   // An action can be applied to a message only while the message is in flight.

@@ -1,3 +1,4 @@
+import type { RunWarning } from '../../libraryTypes.ts'
 import type { PropertyOutcome, PropertyVerdict } from '../checker/property.ts'
 import { VERDICT_UNDECIDED } from '../checker/property.ts'
 import type { Microseconds } from '../kernel/time.ts'
@@ -23,6 +24,7 @@ export interface SimulationResult {
   readonly expect: readonly { property: string; outcome: string; actual: string; met: boolean }[]
   /** For a challenge, whether the user's actions reach the goal. */
   readonly goal?: ChallengeGoalVerdict
+  readonly warnings?: readonly RunWarning[]
   readonly [field: string]: unknown
 }
 

@@ -62,8 +62,26 @@ export function findFailedResultChecks(
   facts: RunResultSnapshot,
 ): (RunResultCheck & { readonly actual: unknown })[] {
   return checks
-    .map((check) => ({ ...check, actual: valueAtResultPath(facts, check.path.split('.')) ?? null }))
-    .filter(({ actual, equals }) => !matchesExpected(actual, equals))
+    .map((check) => ({ ...check, actual: readCheckedValue(check, facts) }))
+    .filter(({ actual, ...check }) => !passesComparison(actual, check))
+}
+
+/** Returns the value that a check compares, or null if its path does not exist. */
+export function readCheckedValue({ path, where }: Pick<RunResultCheck, 'path' | 'where'>, facts: unknown): unknown {
+  const value = valueAtResultPath(facts, path.split('.')) ?? null
+  if (where === undefined) return value
+  const passes = (item: unknown) => where.every((check) => passesComparison(readCheckedValue(check, item), check))
+  return Array.isArray(value) ? value.filter(passes).length : null
+}
+
+function passesComparison(actual: unknown, check: RunResultCheck): boolean {
+  const { path, equals, includes, at_least = -Infinity, at_most = Infinity, below = Infinity } = check
+  // A job's output is a text file, in which the string "3" and the number 3 look the same.
+  const isText = path.startsWith('output.')
+  if (equals !== undefined) return matchesExpected(actual, equals, isText)
+  if (includes)
+    return Array.isArray(actual) && includes.every((one) => actual.some((item) => matchesExpected(item, one, isText)))
+  return typeof actual === 'number' && actual >= at_least && actual <= at_most && actual < below
 }
 
 /** Returns the value at a path in a run's result, or undefined if the path does not exist. */
@@ -90,13 +108,14 @@ function itemOf(list: readonly unknown[], part: string): unknown {
   return nameOf(list[0]) === undefined ? list[Number(part)] : list.find((item) => String(nameOf(item)) === part)
 }
 
-function matchesExpected(found: unknown, expected: unknown): boolean {
+function matchesExpected(found: unknown, expected: unknown, isText: boolean): boolean {
   if (typeof expected === 'number' && typeof found === 'number') {
     const decimals = /\.(\d+)$/.exec(String(expected))?.[1]?.length ?? 0
     return Math.abs(found - expected) <= 0.5 * 10 ** -decimals
   }
   if (Array.isArray(expected) && Array.isArray(found)) {
-    return expected.length === found.length && expected.every((item, i) => matchesExpected(found[i], item))
+    return expected.length === found.length && expected.every((item, i) => matchesExpected(found[i], item, isText))
   }
-  return found === expected
+  const toText = (value: unknown) => (isText && typeof value === 'number' ? String(value) : value)
+  return toText(found) === toText(expected)
 }

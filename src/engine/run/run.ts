@@ -2,11 +2,11 @@ import type { KernelInstruction } from '../kernel/instruction.ts'
 import { Kernel } from '../kernel/kernel.ts'
 import { createMilestoneFromActionMark, type Milestone } from '../kernel/milestone.ts'
 import { RandomStream } from '../kernel/random.ts'
-import { type Microseconds, millisecondsToMicroseconds, secondsToMicroseconds } from '../kernel/time.ts'
+import { type Microseconds, millisecondsToMicroseconds } from '../kernel/time.ts'
 import type { World } from '../kernel/world.ts'
 import type { Scenario, ScenarioAction } from '../scenario/scenario.ts'
 import { appendToGroup, ascendingBy } from '../text/collections.ts'
-import { commonActionToInstruction } from './commonActions.ts'
+import { commonActionToInstruction, isCommonAction } from './commonActions.ts'
 import type { Protocol, RunCutoffRule } from './protocol.ts'
 import type { SkippedAction } from './skippedActions.ts'
 
@@ -344,14 +344,13 @@ export function instructionsForAction<S, M, T, C>(
   scenario: Scenario,
   world: World<S>,
 ): Iterable<KernelInstruction<C>> {
-  if (action.do === 'advance') return [{ do: 'advance', duration_us: secondsToMicroseconds(action.seconds as number) }]
   // If the target is "all" or the name of a machine, the protocol expands it to several nodes. The exception is a node
   // that has this exact name.
   const mayMeanMany =
     action.node === 'all' || (protocol.script?.hasMachines && action.node !== undefined && action.do !== 'fire')
   const meansMany = mayMeanMany && world.status(action.node) === undefined
-  const common = meansMany ? undefined : commonActionToInstruction(action)
-  if (common === undefined) return protocol.instructions(action, world, scenario)
+  if (meansMany || !isCommonAction(action)) return protocol.instructions(action, world, scenario)
+  const common = commonActionToInstruction(action)
   if (common.do === 'recover') return [common, ...(protocol.script?.missedWhileDown?.(common.node, world) ?? [])]
   return [common]
 }

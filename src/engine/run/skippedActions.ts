@@ -1,4 +1,5 @@
 import type { ScenarioAction } from '../scenario/scenario.ts'
+import { fieldsOf } from '../text/fields.ts'
 
 /** An action of a scenario that had no effect on the run. */
 export interface SkippedAction {
@@ -24,7 +25,7 @@ export function formatSkippedActions(skipped: readonly SkippedAction[], max: num
 /** For example `Action 2 (drop, message 157)`. */
 export function formatActionWithNumber(action: ScenarioAction, index: number): string {
   const targets = ['message', 'node', 'framework', 'agent'].flatMap((field) => {
-    const value = action[field]
+    const value = fieldsOf(action)[field]
     return typeof value === 'string' || typeof value === 'number' ? [`${field} ${value}`] : []
   })
   return `Action ${index + 1} (${[action.do, ...targets].join(', ')})`

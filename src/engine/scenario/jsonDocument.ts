@@ -12,11 +12,9 @@ export function parseJsonDocument(text: string, noun: string, maxCharacters: num
     const size = (text.length / 1e6).toFixed(1)
     return fail(`the ${noun} has ${size} million characters, but the limit is ${maxCharacters / 1e6} million`)
   }
-  // Remove the byte order mark that some editors add, because `JSON.parse` rejects it.
-  const json = text.replace(/^\uFEFF/, '')
   try {
-    return { ok: true, document: JSON.parse(json) }
+    return { ok: true, document: JSON.parse(text) }
   } catch {
-    return fail(`invalid JSON: ${describeJsonSyntaxError(json)}`)
+    return fail(`invalid JSON: ${describeJsonSyntaxError(text)}`)
   }
 }

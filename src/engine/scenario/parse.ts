@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { RunWarning } from '../../libraryTypes.ts'
 import { isObjectOrArray } from '../text/collections.ts'
 import { type MutablePseudocodeLine, validateCodeMutations } from './codeMutations.ts'
 import {
@@ -25,25 +26,25 @@ import type { ScenarioLintWarning } from './warning.ts'
 export const MAX_SCENARIO_CHARACTERS = 32_000_000
 
 /** Runs the functions that a scenario defines. They may be slow, so the page runs them in a worker first. */
-export interface UserCodeRunner {
+export interface UserCodeRunner<Input extends Scenario = Scenario> {
   /** The name of the user's code in the progress message "Running …". */
   readonly codeName: string
   /**
    * Whether the scenario can run now without a worker. This is true if the results of its functions are cached, or if
    * this call could compute them quickly.
    */
-  isReady(scenario: Scenario): boolean
+  isReady(scenario: Input): boolean
   /** Computes the results that a run needs, in a form that a worker can post. It may pass early results to `report`. */
-  precompute(scenario: Scenario, report: (progress: UserCodeProgressReport) => void): unknown
+  precompute(scenario: Input, report: (progress: UserCodeProgressReport) => void): unknown
   /**
    * Caches the results that `precompute` returned in a worker. Afterward `isReady` returns true for this scenario, even
    * if the worker produced no results.
    *
    * @param isPartial True for early results from a progress report. They do not mark the scenario as ready.
    */
-  adopt(scenario: Scenario, results: unknown, isPartial?: boolean): void
-  /** Describes the probable mistakes that show only after the functions have run. */
-  warningsAfterRun?(scenario: Scenario): string[]
+  adopt(scenario: Input, results: unknown, isPartial?: boolean): void
+  /** Formats an item of a result's `warnings` with its position in the code. By default, only its `text` is shown. */
+  formatWarning?(warning: RunWarning, scenario: Input): string
 }
 
 export interface UserCodeProgressReport {
@@ -53,7 +54,7 @@ export interface UserCodeProgressReport {
 }
 
 /** Describes how to parse and validate a lab's scenarios. */
-export interface ScenarioParsingRules {
+export interface ScenarioParsingRules<Input extends Scenario = Scenario> {
   readonly schema: v.GenericSchema
   /** Expands shorthand before validation, for example by converting node names to identifiers. */
   resolve?(document: Record<string, unknown>): ScenarioWithShorthandExpanded
@@ -61,15 +62,15 @@ export interface ScenarioParsingRules {
    * Returns the files that a scenario refers to, as paths relative to the page's folder. Their contents are loaded into
    * `Scenario.files`.
    */
-  files?(scenario: Scenario): readonly string[]
+  files?(scenario: Input): readonly string[]
   /**
    * Loads anything else that the run needs. It must be loaded in advance, because the run itself is synchronous. The
    * caller passes `now`, a clock in milliseconds, if a user is waiting and slow code must be stopped.
    */
-  prepare?(scenario: Scenario, now?: () => number): Promise<void>
-  readonly userCode?: UserCodeRunner
+  prepare?(scenario: Input, now?: () => number): Promise<void>
+  readonly userCode?: UserCodeRunner<Input>
   /** Returns the initial number of nodes, in labs whose scenarios can have more nodes than the page can show. */
-  nodeCount?(scenario: Scenario): number
+  nodeCount?(scenario: Input): number
   /**
    * The property names that a scenario may use in its `expect` field. Omit this list if the names depend on the
    * scenario, and validate them in `check` instead.
@@ -85,7 +86,7 @@ export interface ScenarioParsingRules {
    */
   check(document: Record<string, unknown>, isValid: IsValidAtPath): ValidationError[]
   /** Probable mistakes in a scenario that passed `check`. They do not stop the run. */
-  warnings?(scenario: Scenario): ScenarioLintWarning[]
+  warnings?(scenario: Input): ScenarioLintWarning[]
 }
 
 export interface ScenarioWithShorthandExpanded {

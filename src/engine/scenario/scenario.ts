@@ -1,13 +1,13 @@
 import type { Address } from '../kernel/role.ts'
 import type { NetworkConfig } from '../network/network.ts'
 import type { PhraseTable } from '../text/phraseTable.ts'
+import { withoutGuessedSubjects } from './guessedSubjects.ts'
 
 /** The version of the format that this code reads and writes. */
 export const SCENARIO_SCHEMA_VERSION = 'clusterscope/1'
 
-/** The fields that every action may have. Each lab adds its own fields. */
-export interface ScenarioAction {
-  readonly do: string
+/** The fields that every action may have. */
+type ActionFields<Node extends Address = Address> = {
   /**
    * The virtual time of the action. By default, the action starts when the previous action has finished.
    *
@@ -34,9 +34,48 @@ export interface ScenarioAction {
   readonly mark_id?: string
   /** The action does not run. It stays in the list, because the actions also decide which clients exist. */
   readonly omitted?: boolean
-  readonly node?: Address
-  readonly [field: string]: unknown
+  readonly node?: Node
 }
+
+/** A lab's timer, as a file writes it. */
+export type TimerOfAction = Readonly<Record<string, string | number>>
+
+type MessageReference = {
+  /** The id of a message in flight. */
+  readonly message: number
+  /** The message's kind, sender and receiver, such as `write alice>N3`. It is used if the id does not match. */
+  readonly message_name?: string
+}
+
+/** An action that all labs support. `Node` is the lab's type for the target of an action. */
+export type CommonAction<Node extends Address = Address> = ActionFields<Node> &
+  (
+    | { readonly do: 'crash'; readonly node: Node }
+    | { readonly do: 'recover'; readonly node: Node }
+    | { readonly do: 'fire'; readonly node: Node; readonly timer: TimerOfAction }
+    | { readonly do: 'partition'; readonly groups: readonly (readonly Exclude<Node, 'all'>[])[] }
+    | { readonly do: 'heal' }
+    | { readonly do: 'steady' }
+    | { readonly do: 'advance'; readonly seconds: number }
+    | ({ readonly do: 'deliver' } & MessageReference)
+    | ({ readonly do: 'drop' } & MessageReference)
+    | ({ readonly do: 'duplicate' } & MessageReference)
+    | ({ readonly do: 'delay'; readonly ms: number } & MessageReference)
+  )
+
+/** An action of one lab: one of its `Own` actions, or a common action. */
+export type LabAction<Own, Node extends Address = string> = (Own & ActionFields<Node>) | CommonAction<Node>
+
+/** The actions that only one lab has. */
+export type OwnAction<Action> = Exclude<Action, { readonly do: CommonAction['do'] }>
+
+/** An action of any lab. Only that lab can read the fields of its own actions, and `isAction` finds the others. */
+export type ScenarioAction = LabAction<{ readonly do: string }, Address>
+
+/** An action as a form or a menu writes it. The session validates it with the lab's schema, and adds its defaults. */
+export type UnvalidatedAction =
+  | ScenarioAction
+  | (ActionFields & { readonly do: string; readonly [field: string]: unknown })
 
 interface PropertyExpectation {
   readonly property: string
@@ -92,7 +131,15 @@ export interface RunResultCheck {
    */
   readonly path: string
   /** The expected value. For a number, the actual value is rounded to the same decimal places: 0.33 matches 0.333. */
-  readonly equals: unknown
+  readonly equals?: unknown
+  /** Exact bounds of a number. A check has one of these, `equals` or `includes`. */
+  readonly at_least?: number
+  readonly at_most?: number
+  readonly below?: number
+  /** Items that the list must have, in any order. */
+  readonly includes?: readonly unknown[]
+  /** Counts the items of the list that pass these checks, and compares that count. Their paths start at the item. */
+  readonly where?: readonly RunResultCheck[]
 }
 
 interface ChallengeGoal {
@@ -120,7 +167,7 @@ export interface AllowedChallengeAction {
 }
 
 /** A validated scenario. It contains everything that a run needs. */
-export interface Scenario<Config = unknown> {
+export interface Scenario<Config = unknown, Action extends ScenarioAction = ScenarioAction> {
   readonly schema: typeof SCENARIO_SCHEMA_VERSION
   readonly lab: string
   readonly title: string
@@ -131,7 +178,7 @@ export interface Scenario<Config = unknown> {
   readonly network: NetworkConfig
   /** The lab-specific configuration, validated by the lab's schema. */
   readonly config: Config
-  readonly actions: readonly ScenarioAction[]
+  readonly actions: readonly Action[]
   /** The ids of the disabled pseudocode lines. */
   readonly without?: readonly string[]
   /** Maps the id of each replaced pseudocode line to the name of its variant. */
@@ -140,7 +187,7 @@ export interface Scenario<Config = unknown> {
    * Extra actions for the model checker, which searches many runs for a violated invariant. It may try these actions at
    * any time and any number of times.
    */
-  readonly may?: readonly ScenarioAction[]
+  readonly may?: readonly Action[]
   readonly until_ms?: number
   /** The outcomes of the nodes' first random choices, in order. Later choices depend on the seed. */
   readonly choices?: readonly number[]
@@ -156,7 +203,7 @@ export interface Scenario<Config = unknown> {
   /** Hints for a challenge, from the most general to the most specific. */
   readonly hints?: readonly string[]
   /** One of the shortest lists of user actions that reach the goal. */
-  readonly solution?: readonly ScenarioAction[]
+  readonly solution?: readonly Action[]
   /**
    * The contents of the files that the scenario refers to, by path. The loader adds them; they are not part of the
    * scenario file.
@@ -187,11 +234,12 @@ export function omitEndOfScript(actions: readonly ScenarioAction[], scriptLength
   )
 }
 
-/** Returns the scenario as it is saved, without the contents of the files that it refers to. */
+/** Returns the scenario as it is saved, without its guessed subjects and the contents of its files. */
 export function toScenarioDocument(scenario: Scenario): Omit<Scenario, 'files'> {
   const document: { -readonly [K in keyof Scenario]: Scenario[K] } = { ...scenario }
   delete document.files
   if (document.beats === undefined) delete document.changed_at_step
+  else document.beats = document.beats.map(withoutGuessedSubjects)
   return document
 }
 

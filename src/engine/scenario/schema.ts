@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import type { LatencyDistribution } from '../network/latency.ts'
 import { DEFAULT_NETWORK } from '../network/network.ts'
+import { COMPARISONS } from './comparisons.ts'
 import { SCENARIO_SCHEMA_VERSION } from './scenario.ts'
 import {
   isObject,
@@ -166,7 +167,6 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
     defineActionSchema('crash', 'Crashes a node. Its timers are canceled, and it stays down until it recovers.', {
       node,
     }),
-    defineActionSchema('fail', 'Crashes a node. This is another name for the action "crash".', { node }),
     defineActionSchema('fire', 'Fires one of the node’s timers immediately.', {
       node,
       timer: withDescription(
@@ -201,28 +201,58 @@ export function commonActionSchemas<A extends Schema, B extends Schema = A>(addr
   ] as const
 }
 
+const checkPathSchema = withDescription(
+  'The path of a field in the result of the run, such as "nodes.50.successor". List items are selected by id, name or index, or by "last".',
+  textSchema(200),
+)
+
+const expectedValueSchema = withDescription(
+  'The expected value. A number is compared only up to the last decimal place that you write.',
+  v.union(
+    [v.null(), v.boolean(), v.number(), textSchema(SCENARIO_LIMITS.text), v.array(v.unknown())],
+    'a value or a list of values',
+  ),
+)
+
+const comparisonFields = {
+  path: checkPathSchema,
+  equals: v.optional(expectedValueSchema),
+  at_least: optionalField('The smallest number that passes.', v.number()),
+  at_most: optionalField('The largest number that passes.', v.number()),
+  below: optionalField('Only a smaller number passes.', v.number()),
+  includes: optionalField('Items that the list must have, in any order.', v.array(v.unknown())),
+}
+
+const hasOneComparison = <Check extends object>() =>
+  v.check<Check, string>(
+    (check) => COMPARISONS.filter((name) => name in check).length === 1,
+    'exactly one of "equals", "at_least", "at_most", "below" and "includes"',
+  )
+
+/** A goal can have many solutions, so its checks can also compare and count. */
+export const goalCheckListSchema = (meaning: string, minimum = 1) =>
+  checkListSchema(
+    v.pipe(
+      strictObjectSchema({
+        ...comparisonFields,
+        where: optionalField(
+          'Counts the items of the list that pass these checks, and compares that count. Their paths start at the item.',
+          limitedListSchema(v.pipe(strictObjectSchema(comparisonFields), hasOneComparison()), 20, 'checks'),
+        ),
+      }),
+      hasOneComparison(),
+    ),
+    meaning,
+    minimum,
+  )
+
 export const runResultCheckListSchema = (meaning: string, minimum = 1) =>
+  checkListSchema(strictObjectSchema({ path: checkPathSchema, equals: expectedValueSchema }), meaning, minimum)
+
+const checkListSchema = <Check extends v.GenericSchema>(check: Check, meaning: string, minimum: number) =>
   withDescription(
     meaning,
-    v.pipe(
-      v.array(
-        strictObjectSchema({
-          path: withDescription(
-            'The path of a field in the result of the run, such as "nodes.50.successor". List items are selected by id, name or index, or by "last".',
-            textSchema(200),
-          ),
-          equals: withDescription(
-            'The expected value. A number is compared only up to the last decimal place that you write.',
-            v.union(
-              [v.null(), v.boolean(), v.number(), textSchema(SCENARIO_LIMITS.text), v.array(v.unknown())],
-              'a value or a list of values',
-            ),
-          ),
-        }),
-      ),
-      v.minLength(minimum, 'at least one check'),
-      v.maxLength(20, 'at most 20 checks'),
-    ),
+    v.pipe(v.array(check), v.minLength(minimum, 'at least one check'), v.maxLength(20, 'at most 20 checks')),
   )
 
 const subjectList = <Item extends v.GenericSchema>(item: Item) => limitedListSchema(item, 100, 'subjects')
@@ -279,7 +309,7 @@ const goal = strictObjectSchema({
       v.array(
         strictObjectSchema({
           says: withDescription('A short description of the condition.', textSchema(100)),
-          check: runResultCheckListSchema('The checks that decide whether the condition is met.'),
+          check: goalCheckListSchema('The checks that decide whether the condition is met.'),
           ever: optionalField(
             'If true, the condition is met if it holds at any step of the run, not only at the end.',
             v.boolean(),

@@ -170,12 +170,12 @@ export function toChordLookupOutcome(result: unknown): ChordLookupOutcome {
 }
 
 /** Returns the scenario for an experiment that sends its commands directly to the kernel. */
-export function scenarioWithoutActions(
+export function scenarioWithoutActions<Config>(
   lab: string,
-  config: Scenario['config'],
+  config: Config,
   seed: number,
   network = DEFAULT_NETWORK,
-): Scenario {
+): Scenario<Config, never> {
   return {
     schema: SCENARIO_SCHEMA_VERSION,
     lab,

@@ -1,7 +1,8 @@
 import { range, sum } from 'd3-array'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { ascendingBy, createArray } from '../../engine/text/collections.ts'
-import type { MesosActionInput, TimedTaskAttempt } from './runCluster.ts'
+import type { MesosActionInput } from '../../protocols/mesos/scenario/config.ts'
+import type { TimedTaskAttempt } from './runCluster.ts'
 
 export const TASK_SLOTS_PER_AGENT = 4
 export const FRAMEWORK_WITH_LARGE_JOBS = 'Hadoop'

@@ -3,7 +3,7 @@ import { ScenarioRun } from '../../engine/run/run.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
 import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
-import type { mesosActionSchema, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
+import type { MesosActionInput, mesosConfigSchema } from '../../protocols/mesos/scenario/config.ts'
 import { mesosScenarioFormat } from '../../protocols/mesos/scenario/format.ts'
 import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
@@ -11,7 +11,6 @@ import type { YieldToEventLoop } from '../experiment.ts'
 
 /** The cluster settings that an experiment specifies. Omitted settings get the same defaults as in a scenario file. */
 export type MesosConfigInput = v.InferInput<typeof mesosConfigSchema>
-export type MesosActionInput = v.InferInput<typeof mesosActionSchema>
 
 /**
  * Builds the scenario for an experiment. Only the schema is checked. The other scenario checks are skipped, because an

@@ -4,6 +4,7 @@ import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { describeThreadsOutcomeFromCode } from '../../narration/threads/outcomeText.ts'
 import { THREAD_PROGRAMS } from '../../protocols/threads/code.ts'
+import type { ThreadsScenario } from '../../protocols/threads/config.ts'
 import { MAX_THREAD_ROUNDS, THREAD_PROGRAM_NAMES, type ThreadProgramName } from '../../protocols/threads/config.ts'
 import { formatAllowedThreadCount, threadsScenarioFormat } from '../../protocols/threads/format.ts'
 import { threadInterleavingsOf } from '../../protocols/threads/interleavings.ts'
@@ -73,7 +74,7 @@ export default defineExperiment({
   async run(values, yieldControl) {
     const read = scenarioOf(values)
     if (!read.ok) throw new RangeError(read.errors[0]?.text)
-    const search = threadInterleavingsOf(read.scenario)
+    const search = threadInterleavingsOf(read.scenario as ThreadsScenario)
     while (!search.search(100)) {
       if (search.states > MAX_STATES)
         return {

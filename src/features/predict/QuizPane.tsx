@@ -15,12 +15,8 @@ import { QuizPseudocode } from './QuizPseudocode.tsx'
 import { QUIZ_CHOICE_LETTERS } from './quizControls.ts'
 import type { QuizState } from './useQuiz.ts'
 
-/** Spreadsheets recognize a CSV file as UTF-8 only if it starts with a byte order mark. */
-const BYTE_ORDER_MARK = '\uFEFF'
-
 function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizState; title: string }) {
-  const save = () =>
-    downloadFile('predictions.csv', 'text/csv', BYTE_ORDER_MARK, formatQuizAnswersAsCsv(title, answers, context))
+  const save = () => downloadFile('predictions.csv', 'text/csv', formatQuizAnswersAsCsv(title, answers, context))
   const startOver = () => {
     setQuizAnswers(context.recording, [])
     if (steps[0] !== undefined) askQuizQuestion(context.recording, steps[0])

@@ -7,11 +7,11 @@ import type { QuizAnswer } from './answers.ts'
 
 type Run = Recording
 
-const NONE: readonly QuizAnswer[] = []
 /** Each branch has its own answers, which are garbage-collected with the branch's recording. */
 const useAnswerStore = create(() => ({ answers: new WeakMap<Run, readonly QuizAnswer[]>() }))
 
-export const useQuizAnswers = (run: Run) => useAnswerStore(({ answers }) => answers.get(run) ?? NONE)
+/** Returns undefined until the user answers a question of this recording, or earlier answers are restored. */
+export const useQuizAnswers = (run: Run) => useAnswerStore(({ answers }) => answers.get(run))
 
 export function setQuizAnswers(run: Run, all: readonly QuizAnswer[]): void {
   useAnswerStore.setState(({ answers }) => ({ answers: answers.set(run, all) }))
@@ -26,7 +26,7 @@ export function askQuizQuestion(run: Run, step: number): void {
 /** Records the answer and plays the step. Only the first answer to a question is scored. */
 export function submitQuizAnswer(run: Run, answer: QuizAnswer): void {
   const { step } = answer.question
-  const all = useAnswerStore.getState().answers.get(run) ?? NONE
+  const all = useAnswerStore.getState().answers.get(run) ?? []
   if (!all.some(({ question }) => question.step === step))
     setQuizAnswers(
       run,

@@ -1,4 +1,5 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
+import { formatSpreadsheetCsv } from '../../engine/text/csv.ts'
 import { findPseudocodeLine } from '../../narration/stepSentence.ts'
 import type { QuizChoice, QuizContext, QuizQuestion } from './question.ts'
 
@@ -29,14 +30,13 @@ export function explainCorrectAnswer(
 /** Formats the answers as CSV (RFC 4180), with one row per answer. */
 export function formatQuizAnswersAsCsv(title: string, answers: readonly QuizAnswer[], context: QuizContext): string {
   const rows = answers.map(({ question, choice }) => [
-    quoteCsvField(title),
+    title,
     question.step,
-    ...[sentenceToText(question.prompt), choice.label, question.right.label].map(quoteCsvField),
+    sentenceToText(question.prompt),
+    choice.label,
+    question.right.label,
     Number(choice.isRight),
-    quoteCsvField(explainCorrectAnswer(question, context)),
+    explainCorrectAnswer(question, context),
   ])
-  return `${['scenario,step,question,answer,right_answer,points,reason', ...rows].join('\r\n')}\r\n`
+  return formatSpreadsheetCsv([['scenario', 'step', 'question', 'answer', 'right_answer', 'points', 'reason'], ...rows])
 }
-
-/** Names come from untrusted scenarios, so escape any text that a spreadsheet would treat as a formula. */
-const quoteCsvField = (text: string) => `"${text.replace(/^\s*[=+@-]/, "'$&").replaceAll('"', '""')}"`

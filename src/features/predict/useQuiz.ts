@@ -5,10 +5,11 @@ import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { mainView, useIsPresenting, useView } from '../../store/view.ts'
-import { askQuizQuestion, askQuizQuestionAboutNextStep, submitQuizAnswer, useQuizAnswers } from './answerStore.ts'
+import { askQuizQuestion, askQuizQuestionAboutNextStep, submitQuizAnswer } from './answerStore.ts'
 import { limitQuizChoices, type QuizChoice, type QuizContext, type QuizQuestionGenerator } from './question.ts'
 import { QUIZ_CHOICE_LETTERS, useQuizControls } from './quizControls.ts'
 import { generateQuizQuestionForStep, selectStepsToAskAbout } from './selectQuestions.ts'
+import { useStoredQuizAnswers } from './useStoredQuizAnswers.ts'
 
 /** The current question and the state of the whole quiz. */
 export type QuizState = ReturnType<typeof useQuiz>
@@ -30,7 +31,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuizQuestionG
   const posed = useView((view) => view.posedQuestion)
   const presenting = useIsPresenting()
   const isKeyStepMode = useSteppingMode() === 'keySteps'
-  const answers = useQuizAnswers(recording)
+  const answers = useStoredQuizAnswers(opened, context, labGenerators)
   const [isNarrowed, setNarrowed] = useState(false)
   const [highlighted, highlight] = useState<QuizChoice>()
   useLayoutEffect(askQuizQuestionAboutNextStep, [])

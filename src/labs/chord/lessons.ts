@@ -1,12 +1,12 @@
 import texts from 'virtual:lessons/chord'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { ChordActionInput } from '../../protocols/chord/config.ts'
 import { performActionsAndPlay } from '../../store/session/performAction.ts'
 import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editChordScenario } from './typedRun.ts'
 
 const play =
-  (...actions: ScenarioAction[]) =>
+  (...actions: ChordActionInput[]) =>
   () =>
     performActionsAndPlay(actions)
 

@@ -5,8 +5,7 @@ import type { ChordState } from '../../protocols/chord/messages.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { findNodeThatRuns, getDisplayedStepDetails } from '../../scene/frameFocus.ts'
-import type { Camera } from '../../scene/graphics/camera.ts'
-import { DEFAULT_CAMERA } from '../../scene/graphics/defaultCamera.ts'
+import { type Camera, DEFAULT_CAMERA } from '../../scene/graphics/camera.ts'
 import type { FigureSpace, Size } from '../../scene/graphics/figureSpace.ts'
 import { isNarrowBox, toFigurePoint } from '../../scene/graphics/figureSpace.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
@@ -79,7 +78,9 @@ function choosePanel(
     if (hasMachines && !isStatePaneOpen && !(frame.last && frame.next) && !isChosen) return 'load'
     const isSearching = table?.search !== undefined
     // The cards explain an unfinished join, or one that stabilizes by itself, better than the new node's empty table.
-    const isAboutJoin = isAtEnd || (!isSearching && actions.some(({ stabilize, node }) => stabilize && node === owner))
+    const isAboutJoin =
+      isAtEnd ||
+      (!isSearching && actions.some((action) => 'stabilize' in action && action.stabilize && action.node === owner))
     const isNeedless = isAboutJoin && !isChosen && table?.rows.every(({ after }) => after === undefined)
     const showsFingers = config.routing === 'finger' ? toggles.fingers && !isNeedless : isSearching
     if (table && showsFingers && (!comparison || isSearching || isChosen)) return 'fingers'
@@ -91,7 +92,7 @@ function choosePanel(
 
 /** At the end of a run, the cards sum up its changes, unless the figure is about one request or one message. */
 function findChangesToSumUp({ frame, toggles, userChanges }: ChordSceneInput) {
-  if (toggles.stores || frame.featuredMessages || userChanges.at(-1)?.action.key !== undefined) return undefined
+  if (toggles.stores || frame.featuredMessages || 'key' in (userChanges.at(-1)?.action ?? {})) return undefined
   return findRecentPointerChanges(frame, userChanges.findLast(({ action }) => action.do === 'join')?.step.index)
 }
 

@@ -1,5 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
-import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordAction, ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { chordGlossaryTerms } from '../../scene/glossary/chord.ts'
@@ -31,7 +31,7 @@ import type { ChordFrame } from './typedRun.ts'
 const chordGlossary: Glossary = { ...commonGlossaryTerms, ...dhtGlossaryTerms, ...chordGlossaryTerms }
 
 /** The components and hooks that the Chord lab provides to the run page. */
-export const chordViews = defineLabViews<ChordState, ChordConfig>({
+export const chordViews = defineLabViews<ChordState, ChordConfig, ChordAction>({
   Stage: ChordStage,
   listToggles: ({ config }) => listChordToggles(config),
   Parameters: ChordParameterControls,

@@ -1,6 +1,6 @@
 import type { Recording } from '../../engine/record/recording.ts'
-import { loadPresentedModule } from '../../narration/custom/story/releasedExamples.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
+import { loadProtocolModule } from '../../protocols/custom/runtime/protocolSandbox.ts'
 import type { CustomConfig, CustomNodeState } from '../../protocols/custom/state.ts'
 import { fitFigureIntoBox } from '../../scene/graphics/figureSpace.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
@@ -16,7 +16,7 @@ import { buildNodeCards, type NodeCard } from './model/nodeCards.ts'
 export type CustomProtocolScene = ReturnType<typeof buildCustomProtocolScene>
 
 const createRunCache = () => ({
-  load: memoizeLast(loadPresentedModule),
+  load: memoizeLast(loadProtocolModule),
   collect: memoizeLast(collectNodeCardContents),
   layOut: memoizeLast(layOutCustomProtocolFigure),
 })

@@ -1,7 +1,4 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
-import type { CustomConfig, CustomNodeState } from '../../protocols/custom/state.ts'
+import type { CustomAction, CustomConfig, CustomNodeState } from '../../protocols/custom/state.ts'
 import { useTypedLabRun } from '../../ui/hooks/useTypedLabRun.ts'
 
-export type CustomProtocolScenario = Scenario<CustomConfig>
-
-export const useCustomProtocolRun = () => useTypedLabRun<CustomNodeState, CustomConfig>('custom')
+export const useCustomProtocolRun = () => useTypedLabRun<CustomNodeState, CustomConfig, CustomAction>('custom')

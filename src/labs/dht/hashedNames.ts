@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { Scenario, UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import {
   listNamedIdentifiers,
   type NamedIdentifier,
@@ -60,7 +60,7 @@ export function describeIdentifierInDecimal(text = ''): string[] {
  *
  * @param typedNode the action's node as the user typed it.
  */
-export const performActionWithHashedNames = (action: ScenarioAction, bits: number, typedNode?: string): boolean =>
+export const performActionWithHashedNames = (action: UnvalidatedAction, bits: number, typedNode?: string): boolean =>
   performAction(replaceNamesWithHashedIds(action, bits), 1, describeIdentifierInDecimal(typedNode))
 
 /**

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { restoreNodeAndKeyNames } from '../../protocols/dht/hashedNames.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
@@ -15,7 +16,9 @@ interface DhtIdentifiers {
 export function minIdentifierBits(scenario: Scenario): number {
   const { config, actions } = restoreNodeAndKeyNames(scenario) as Scenario<DhtIdentifiers>
   const { nodes, keys } = config
-  const actionIds = actions.flatMap(({ node, via, from, key }) => [node, via, from, key])
+  const actionIds = actions
+    .map((action) => fieldsOf(action))
+    .flatMap(({ node, via, from, key }) => [node, via, from, key])
   const nodeIds = 'count' in nodes ? [nodes.count - 1] : nodes
   const stored = typeof keys.count === 'number' ? [keys.count - 1] : Object.keys(keys).map(Number)
   const greatest = [...actionIds, ...nodeIds, ...stored].reduce<number>(

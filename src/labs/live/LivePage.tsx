@@ -1,10 +1,11 @@
-import { type ComponentType, type ReactNode, useCallback, useContext, useMemo, useState } from 'react'
+import { type ComponentType, type ReactNode, useCallback, useContext, useEffect, useMemo, useState } from 'react'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import type { LiveSnapshot } from '../../page-models/live/LiveSession.ts'
 import type { LiveIncident } from '../../page-models/live/LiveSystem.ts'
 import { LIVE_CHART_POINTS, type LiveTopic, withLiveSetting } from '../../page-models/live/liveTopic.ts'
 import { createLiveUrlCodec } from '../../page-models/live/liveUrlState.ts'
+import { useAreLiveGoalsMet } from '../../store/liveGoals.ts'
 import { openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
@@ -130,6 +131,10 @@ export function LivePage<State>({
   const failure = error && [`The live system has stopped. ${error}. Reset starts it again.`]
   const obstacle = topic.findHint?.(latest?.settings ?? state)
   const isSolved = hasGoals && latest?.goals.every((goal) => goal === 'met')
+  useEffect(() => {
+    useAreLiveGoalsMet.setState(!hasGoals || isSolved === true)
+    return () => useAreLiveGoalsMet.setState(false)
+  }, [hasGoals, isSolved])
   const result = hasGoals ? isSolved && conclusion : shown && concludeSandbox?.(shown.figure)
   const success = (!canExplore || explanation) && result && parseKeyStepHeadline(result, [])
   const sentence = latest?.sentence ?? [topic.introduction]

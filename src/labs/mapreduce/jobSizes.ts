@@ -5,9 +5,9 @@ import { byteRangeOfLinesInSplit } from '../../engine/input/recordReader.ts'
 import type { ByteString } from '../../engine/input/utf8.ts'
 import { maxOverItems, namesOfItems } from '../../engine/text/collections.ts'
 import { sumOfField } from '../../protocols/collections.ts'
+import type { MapReduceScenario } from '../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../protocols/mapreduce/data/inputFiles.ts'
-import type { MapReduceScenario } from './typedRun.ts'
 
 /** Returns the contents of a job's input files. */
 export const contentsOfJobInputFiles = ({
@@ -89,6 +89,6 @@ export function withWorkerCount(config: MapReduceConfig, count: number): MapRedu
 /** Returns the smallest number of workers that still includes every worker named in the scenario's actions. */
 export function minWorkerCountForActions({ config, actions }: MapReduceScenario): number {
   const names = namesOfItems(workerConfigsOf(config))
-  const named = actions.flatMap(({ node, client }) => [node, client])
+  const named = actions.flatMap((action) => ('client' in action ? action.client : action.node))
   return maxOverItems(named, (name) => names.indexOf(String(name)) + 1, 1)
 }

@@ -1,5 +1,6 @@
 import { decodeUtf8, encodeUtf8 } from '../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
+import type { MapReduceScenario } from '../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
 import {
@@ -9,7 +10,6 @@ import {
   findSplitSizeForMapCount,
   totalBytesOfFiles,
 } from './jobSizes.ts'
-import type { MapReduceScenario } from './typedRun.ts'
 
 /** A sample text that ships with the app. */
 export interface BuiltInText {

@@ -1,7 +1,7 @@
 import { sum } from 'd3-array'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import type { MapReduceConfig } from '../../protocols/mapreduce/config.ts'
+import type { MapReduceAction, MapReduceConfig, MapReduceScenario } from '../../protocols/mapreduce/config.ts'
 import { inapplicableOutputInvariantNames } from '../../protocols/mapreduce/recorded/recordedOutput.ts'
 import type { MapReduceState, ValueOfPair } from '../../protocols/mapreduce/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
@@ -33,7 +33,6 @@ import { JobStatePane } from './panes/JobStatePane.tsx'
 import { mapReduceLegend } from './text/legend.tsx'
 import { createScenarioFromDroppedText } from './textScenario.ts'
 import { buildTaskTimelineBars, formatMapReduceLaneLabel, listMapReduceTimelineLanes } from './timeline/taskBars.ts'
-import type { MapReduceScenario } from './typedRun.ts'
 
 /** Returns how often a word occurs: the sum of its values if they are counts, and otherwise the number of values. */
 function countOccurrencesFromValues(values: readonly ValueOfPair[]): number {
@@ -70,7 +69,7 @@ const hasNoJob = (scenario: MapReduceScenario) => !hasJob(scenario)
 const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
 
 /** The components and callbacks that make up the page of the MapReduce lab. */
-export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig>({
+export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig, MapReduceAction>({
   Stage: MapReduceStage,
   listToggles: listMapReduceToggles,
   Parameters: MapReduceParameterControls,

@@ -1,7 +1,7 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
-import type { MesosConfig } from '../../protocols/mesos/scenario/config.ts'
+import type { MesosAction, MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
 import { mesosNodesWithRole } from '../../protocols/mesos/world.ts'
@@ -21,7 +21,7 @@ import { MesosParameterControls } from './parameters/MesosParameterControls.tsx'
 import { listMesosToggles } from './toggles.ts'
 
 /** The components and settings of the Mesos lab's page. */
-export const mesosViews = defineLabViews<MesosNodeState, MesosConfig>({
+export const mesosViews = defineLabViews<MesosNodeState, MesosConfig, MesosAction>({
   Stage: MesosStage,
   listToggles: ({ config }) => listMesosToggles(toAgentSpecs(config.agents).length, config.frameworks),
   Parameters: MesosParameterControls,

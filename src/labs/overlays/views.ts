@@ -1,4 +1,4 @@
-import type { OverlayConfig } from '../../protocols/overlays/config.ts'
+import type { OverlayAction, OverlayConfig } from '../../protocols/overlays/config.ts'
 import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
 import { inapplicableOverlayProperties } from '../../protocols/overlays/properties.ts'
 import { createDhtPaletteCommands } from '../dht/commands.ts'
@@ -24,7 +24,7 @@ import { OverlayInspector } from './panes/OverlayInspector.tsx'
 const hiddenProperties = (config: OverlayConfig) => inapplicableOverlayProperties(config.overlay)
 
 /** The views of the lab for CAN, Pastry, Tapestry and Kademlia. */
-export const overlayViews = defineLabViews<OverlayNodeState, OverlayConfig>({
+export const overlayViews = defineLabViews<OverlayNodeState, OverlayConfig, OverlayAction>({
   Stage: OverlayStage,
   listToggles: ({ config }) => FIGURE_TOGGLES_BY_DHT[config.overlay],
   Parameters: OverlayParameterControls,

@@ -27,8 +27,8 @@ export const quorumContents: LabContentsDefinition = {
       title: 'Check your own history',
       hint: 'Test a log of reads and writes for linearizability',
       load: async () => (await import('./pages/history/LinearizabilityCheckPage.tsx')).LinearizabilityCheckPage,
-      urlStateForText: async (name, text) =>
-        (await import('./pages/history/userHistoryUrl.ts')).encodeUrlStateIfTextIsHistory(name, text),
+      urlStateForHistory: async (name, text) =>
+        (await import('./pages/history/userHistoryUrl.ts')).encodeUrlStateOfHistoryFile(name, text),
     },
     {
       id: 'leaders',
@@ -38,6 +38,5 @@ export const quorumContents: LabContentsDefinition = {
     },
   ],
   experimentsHint: 'Measure staleness and latency',
-  firstInEmbed: 'quorum-put-at-3-get-at-3',
   blankScenario: 'quorum-new',
 }

@@ -1,19 +1,18 @@
 import texts from 'virtual:lessons/quorum'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { QuorumConfig } from '../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumConfig, QuorumScenario } from '../../protocols/quorum/config.ts'
 import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editScenarioAndShowLastStep } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
 import { playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliders/sliderRun.ts'
-import type { QuorumRun, QuorumScenario } from './typedRun.ts'
+import type { QuorumRun } from './typedRun.ts'
 
 const rerun = (change: (scenario: QuorumScenario) => QuorumScenario) => () =>
   editScenarioAndShowLastStep('the scenario', change)
 
 const setConfig = (change: Partial<QuorumConfig>) => rerun((old) => withQuorumConfig(old, change))
 
-const setActions = (change: (actions: readonly ScenarioAction[]) => ScenarioAction[]) =>
+const setActions = (change: (actions: readonly QuorumAction[]) => QuorumAction[]) =>
   rerun((old) => ({ ...old, actions: change(old.actions) }))
 
 export const quorumLessons: LabLessons<QuorumRun> = {

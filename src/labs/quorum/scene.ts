@@ -1,9 +1,8 @@
 import { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/story/labStory.ts'
-import type { QuorumConfig } from '../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumNodeName } from '../../protocols/quorum/messages.ts'
 import { createFigureSpace, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
@@ -18,7 +17,7 @@ import { type DisplayedPutAndGet, displayedOperationsAt } from './model/displaye
 import { getInitiallyDisplayedKey, quorumParticipantsOf } from './model/participants.ts'
 import type { QuorumToggles } from './toggles.ts'
 
-type QuorumSceneInput = SceneInput<unknown, QuorumConfig, keyof QuorumToggles>
+type QuorumSceneInput = SceneInput<unknown, QuorumConfig, keyof QuorumToggles, QuorumAction>
 
 export type QuorumScene = ReturnType<typeof buildQuorumScene>
 
@@ -42,7 +41,7 @@ const measureFinalExplanation = memoizeLast(
   },
 )
 
-const findOperationsToShow = memoizeLast((frame: Frame, config: QuorumConfig, actions: readonly ScenarioAction[]) => {
+const findOperationsToShow = memoizeLast((frame: Frame, config: QuorumConfig, actions: readonly QuorumAction[]) => {
   const found = displayedOperationsAt(frame)
   return { ...found, key: found.key ?? getInitiallyDisplayedKey(config, actions) }
 })
@@ -52,7 +51,7 @@ const layOutFrame = memoizeLast(
   (
     frame: Frame,
     config: QuorumConfig,
-    actions: readonly ScenarioAction[],
+    actions: readonly QuorumAction[],
     toggles: QuorumToggles,
     chosen: QuorumSceneInput['chosen'],
     isComparing: boolean,

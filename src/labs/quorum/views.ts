@@ -1,4 +1,4 @@
-import type { QuorumConfig } from '../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumNodeState } from '../../protocols/quorum/messages.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
@@ -26,7 +26,7 @@ const StalenessPane = createOnDemandPanel(
   async () => (await import('./panes/StalenessPane.tsx')).StalenessPane,
 )
 
-export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig>({
+export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig, QuorumAction>({
   Stage: QuorumStage,
   listToggles: () => QUORUM_TOGGLES,
   Parameters: QuorumParameterControls,

@@ -16,6 +16,5 @@ export const raftContents: LabContentsDefinition = {
     },
   ],
   experimentsHint: 'Measure election time and availability',
-  firstInEmbed: 'raft-request',
   blankScenario: 'raft-new',
 }

@@ -1,6 +1,6 @@
 import { max } from 'd3-array'
-import type { NetworkPartition } from '../../engine/network/partition.ts'
 import type { Recording } from '../../engine/record/recording.ts'
+import { isAction } from '../../engine/run/commonActions.ts'
 import { findByName } from '../../engine/text/collections.ts'
 import type { RaftConfig } from '../../protocols/raft/config.ts'
 import { lastLogIndex } from '../../protocols/raft/log.ts'
@@ -55,8 +55,10 @@ export function buildRaftScene(input: RaftSceneInput) {
   const isQuiet =
     (isOutcome || hasSummary) &&
     visibleMessages(frame).every(({ record }) => isRaftHeartbeat(record.message as RaftMessage))
-  const cut = input.actions.find(({ groups, at_step }) => groups && at_step === undefined)?.groups
-  const extent = { ...measureRun(recording, recording.length), cut: cut as NetworkPartition | undefined }
+  const cut = input.actions
+    .filter((action) => isAction(action, 'partition'))
+    .find(({ at_step }) => at_step === undefined)?.groups
+  const extent = { ...measureRun(recording, recording.length), cut }
   const layout = layOutRaftStage(config, extent, space.width, space.height, isQuiet)
   return {
     space,

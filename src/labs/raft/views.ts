@@ -1,4 +1,4 @@
-import type { RaftConfig } from '../../protocols/raft/config.ts'
+import type { RaftAction, RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftNodeState } from '../../protocols/raft/state.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import { defineLabViews } from '../lab.ts'
@@ -14,7 +14,7 @@ import { RaftCodePane } from './panes/RaftCodePane.tsx'
 import { RaftInvariantsPane } from './panes/RaftInvariantsPane.tsx'
 import { RaftStatePane } from './panes/RaftStatePane.tsx'
 
-export const raftViews = defineLabViews<RaftNodeState, RaftConfig>({
+export const raftViews = defineLabViews<RaftNodeState, RaftConfig, RaftAction>({
   Stage: RaftStage,
   listToggles: () => RAFT_TOGGLES,
   Parameters: RaftParameterControls,

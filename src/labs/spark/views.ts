@@ -1,4 +1,4 @@
-import type { SparkConfig } from '../../protocols/spark/config.ts'
+import type { SparkAction, SparkConfig } from '../../protocols/spark/config.ts'
 import type { SparkNodeState } from '../../protocols/spark/state.ts'
 import { defineLabViews } from '../lab.ts'
 import { SparkLabStage } from './components/SparkLabStage.tsx'
@@ -10,7 +10,7 @@ import { LINEAGE_TOGGLES } from './model/lineageToggles.ts'
 import { sparkPanes } from './panes/sparkPanes.tsx'
 import { sparkTimelineLanes } from './timelineLanes.ts'
 
-export const sparkViews = defineLabViews<SparkNodeState, SparkConfig>({
+export const sparkViews = defineLabViews<SparkNodeState, SparkConfig, SparkAction>({
   Stage: SparkLabStage,
   listToggles: () => LINEAGE_TOGGLES,
   Parameters: SparkParameterControls,

@@ -1,7 +1,6 @@
 import { maxOverItems } from '../../engine/text/collections.ts'
 import { isMachineName } from '../../protocols/stack/addresses.ts'
-import type { CombinedSystemsConfig } from '../../protocols/stack/config.ts'
-import type { CombinedSystemsScenario } from './typedRun.ts'
+import type { CombinedSystemsConfig, CombinedSystemsScenario } from '../../protocols/stack/config.ts'
 
 type Parts = CombinedSystemsConfig['parts']
 

@@ -1,4 +1,4 @@
-import type { CombinedSystemsConfig } from '../../protocols/stack/config.ts'
+import type { CombinedSystemsAction, CombinedSystemsConfig } from '../../protocols/stack/config.ts'
 import { COMBINED_SYSTEMS_LAYERS } from '../../protocols/stack/layers.ts'
 import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
@@ -37,7 +37,7 @@ const stackTimelineLanes: TimelineLaneProvider = {
 
 const LAYERS_PANE = createSidebarPane('Layers', StackLayersPane, { showsInPresenterMode: true })
 
-export const combinedSystemsViews = defineLabViews<unknown, CombinedSystemsConfig>({
+export const combinedSystemsViews = defineLabViews<unknown, CombinedSystemsConfig, CombinedSystemsAction>({
   Stage: StackStage,
   listToggles: () => STACK_VIEW_TOGGLES,
   Parameters: StackParameters,

@@ -2,6 +2,7 @@ import type { Address } from '../../engine/kernel/role.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findByName } from '../../engine/text/collections.ts'
 import { ConfiguredThreadProgram, threadProgramSetupOf } from '../../protocols/threads/code.ts'
+import type { ThreadsScenario } from '../../protocols/threads/config.ts'
 import type { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import { jumpToStep } from '../../store/player/player.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -19,7 +20,7 @@ function performBetweenLines(action: ScenarioAction): boolean {
   const opened = getRunOfMainSession()
   if (opened === undefined) return false
   const { recording, cursor, scenario } = opened
-  const started = ConfiguredThreadProgram.of(threadProgramSetupOf(scenario)).threads.length
+  const started = ConfiguredThreadProgram.of(threadProgramSetupOf(scenario as ThreadsScenario)).threads.length
   const at_step = findStepThatFinishesCodeLine(recording, Math.max(started, cursor))
   jumpToStep(at_step)
   if (!performAction({ ...action, at_step })) return false

@@ -1,6 +1,6 @@
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import { withoutItem } from '../../engine/text/collections.ts'
-import type { ThreadsConfig } from '../../protocols/threads/config.ts'
+import type { ThreadsAction, ThreadsConfig } from '../../protocols/threads/config.ts'
 import { inapplicableThreadInvariantNames } from '../../protocols/threads/properties.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
@@ -19,7 +19,7 @@ import { listThreadsPanelToggles } from './toggles.ts'
 
 const threadsGlossary: Glossary = { ...commonGlossaryTerms, ...concurrencyGlossaryTerms }
 
-export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig>({
+export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig, ThreadsAction>({
   Stage: ThreadsStage,
   listToggles: () => listThreadsPanelToggles(false),
   Parameters: ThreadsParameters,

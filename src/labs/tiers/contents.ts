@@ -32,6 +32,5 @@ export const webTiersContents: LabContentsDefinition = {
     },
   ],
   experimentsHint: 'Measure tail latency, hit rate and load over thousands of requests',
-  firstInEmbed: 'tiers-request',
   blankScenario: 'tiers-new',
 }

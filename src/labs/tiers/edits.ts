@@ -1,7 +1,7 @@
+import { nodesNamedByAction } from '../../engine/run/commonActions.ts'
 import { maxOverItems } from '../../engine/text/collections.ts'
-import type { WebTiersConfig } from '../../protocols/tiers/config.ts'
+import type { WebTiersConfig, WebTiersScenario } from '../../protocols/tiers/config.ts'
 import { editScenario } from '../../store/session/editScenario.ts'
-import type { WebTiersScenario } from './typedRun.ts'
 
 /**
  * Reruns the open scenario with changed settings. The fan-out cannot exceed the number of shards, so raising the
@@ -24,7 +24,7 @@ export function editWebTiersSettings(description: string, values: Partial<WebTie
  */
 export function minAllowedShardsAndReplicas({ actions }: WebTiersScenario): Partial<WebTiersConfig> {
   const named = actions
-    .flatMap(({ node, groups }) => [node, groups].flat(2))
+    .flatMap(nodesNamedByAction)
     .map(String)
     .filter((name) => /^\d+[abc]$/.test(name))
   return {

@@ -1,4 +1,4 @@
-import type { WebTiersConfig } from '../../protocols/tiers/config.ts'
+import type { WebTiersAction, WebTiersConfig } from '../../protocols/tiers/config.ts'
 import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
 import { cloudGlossaryTerms } from '../../scene/glossary/cloud.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
@@ -19,7 +19,7 @@ import { WEB_TIERS_TOGGLES } from './toggles.ts'
 
 const tiersGlossary: Glossary = { ...commonGlossaryTerms, ...cloudGlossaryTerms }
 
-export const webTiersViews = defineLabViews<WebTiersNodeState, WebTiersConfig>({
+export const webTiersViews = defineLabViews<WebTiersNodeState, WebTiersConfig, WebTiersAction>({
   Stage: WebTiersStage,
   listToggles: () => WEB_TIERS_TOGGLES,
   Parameters: WebTiersParameters,

@@ -1,6 +1,8 @@
 import type { Step } from '../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
+import { isMessageAction } from '../../engine/run/commonActions.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { formatOrdinal, LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import { messageInSentence, say } from '../sentence.ts'
@@ -11,7 +13,6 @@ import type { AnyProtocol, FinishedRun, RunChange } from '../story/labStory.ts'
 /** A phrase that ends with a preposition is followed by the action's message, file, key, framework or node. */
 const ACTION_NOUNS: PhraseTable = {
   crash: 'the crash of',
-  fail: 'the crash of',
   recover: 'the recovery of',
   drop: 'the loss of',
   delay: 'the delay of',
@@ -78,16 +79,17 @@ export function nameActionAsChange(
 }
 
 function nameTarget(protocol: AnyProtocol, run: FinishedRun, action: ScenarioAction, step: Step): Sentence | undefined {
-  const { message, file, key, framework, node = step.node } = action
+  const { node = step.node } = action
+  const { file, key, framework, agent } = fieldsOf(action)
   const nameNode = protocol.story?.nameNode ?? nodeNounPhrase
-  const record = typeof message === 'number' ? run.recording.message(message) : undefined
+  const record = isMessageAction(action) ? run.recording.message(action.message) : undefined
   if (record !== undefined) {
     const label = protocol.label(record.message, run.recording.frame(record.sentStep))
     return say`the message “${messageInSentence(label)}” from ${nameNode(record.from)} to ${nameNode(record.to)}`
   }
   if (typeof file === 'string') return [file]
   if (typeof key === 'string' || typeof key === 'number') return [`key ${key}`]
-  if (action.do === 'removeAgent') return nodeNounPhrase(String(action.agent))
+  if (action.do === 'removeAgent') return nodeNounPhrase(String(agent))
   if (typeof framework === 'string') return nodeNounPhrase(framework)
   return node === 'all' ? ['all nodes'] : node === null ? undefined : nameNode(node)
 }

@@ -1,7 +1,6 @@
 /** The actions of a lesson that are tested as causes. Its requests and repairs are not. */
 export const FAULT_ACTIONS: ReadonlySet<string> = new Set([
   'crash',
-  'fail',
   'failPart',
   'failMaster',
   'partition',

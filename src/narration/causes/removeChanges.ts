@@ -1,4 +1,5 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
+import { isMessageAction } from '../../engine/run/commonActions.ts'
 import { withEventNames } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { attachEventTraceToRun } from '../../engine/run/runTrace.ts'
@@ -142,7 +143,7 @@ function placeAction(
     sent.every(({ sentStep, endStep }) => sentStep > step || endStep <= step)
   if (anchor > 0 && isQuiet(messages, Number(action.at_step)))
     while (at_step < trace.steps.length && !isQuiet(trace.messages, at_step)) at_step++
-  if (action.message === undefined) return withEventNames({ ...action, at_step }, trace)
+  if (!isMessageAction(action)) return withEventNames({ ...action, at_step }, trace)
   const position = messages.findIndex(({ id }) => id === action.message)
   const message = trace.messages[findCounterpart(full.messages, position, shortened.messages)]
   if (message === undefined || message.endStep === message.sentStep) return undefined

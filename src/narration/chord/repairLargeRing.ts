@@ -1,14 +1,13 @@
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { createArray, withoutItem } from '../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import type { ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
-import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordActionInput, ChordConfig } from '../../protocols/chord/config.ts'
 import { phasesOfMaintenanceRound } from '../../protocols/chord/settings.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 
 /** Actions that repair a ring, with the label of the button that runs them. */
-export type ChordRingRepairSuggestion = NonNullable<BlockedWorkExplanation['remedy']>
+export type ChordRingRepairSuggestion = NonNullable<BlockedWorkExplanation<ChordActionInput>['remedy']>
 
 /** If more nodes than this have wrong pointers, maintenance runs on the whole ring. */
 const MAX_NODES_FOR_LOCAL_REPAIR = 16
@@ -29,9 +28,9 @@ const ROUNDS = [1, 3] as const
  */
 export function findRepairForLargeRing(
   label: string,
-  actions: readonly ScenarioAction[],
+  actions: readonly ChordActionInput[],
   settings: ChordConfig,
-  after: (actions: readonly ScenarioAction[]) => ChordRingAnalysis | undefined,
+  after: (actions: readonly ChordActionInput[]) => ChordRingAnalysis | undefined,
 ): ChordRingRepairSuggestion | undefined {
   const view = after(actions)
   if (view === undefined) return undefined
@@ -74,9 +73,9 @@ function maintenanceActions(
   nodes: readonly (DhtId | 'all')[],
   rounds: number,
   settings: ChordConfig,
-): ScenarioAction[] {
+): ChordActionInput[] {
   const round = phasesOfMaintenanceRound(settings).flatMap((part) =>
-    nodes.flatMap((node) => withoutItem(part, 'fixFingers').map((verb): ScenarioAction => ({ do: verb, node }))),
+    nodes.flatMap((node) => withoutItem(part, 'fixFingers').map((verb): ChordActionInput => ({ do: verb, node }))),
   )
   return createArray(rounds, () => round).flat()
 }

@@ -2,11 +2,10 @@ import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { descendingBy, withoutItem, withoutItems } from '../../engine/text/collections.ts'
 import { nodesWithWrongPointers } from '../../protocols/chord/checks/properties.ts'
 import { analyzeChordRing, type ChordRingAnalysis } from '../../protocols/chord/checks/ringSurvey.ts'
-import type { ChordConfig } from '../../protocols/chord/config.ts'
+import type { ChordActionInput, ChordConfig, ChordScenario } from '../../protocols/chord/config.ts'
 import type { ChordOperation, ChordState } from '../../protocols/chord/messages.ts'
 import { clearChordRequests } from '../../protocols/chord/node/requests.ts'
 import { chordProtocol } from '../../protocols/chord/protocol.ts'
@@ -33,7 +32,7 @@ const MAX_NODES_FOR_FULL_TRIAL = 64
  * Appends to `actions` the least maintenance that makes all successors and predecessors correct. Returns undefined if
  * maintenance does not help.
  */
-type Repair = (label: string, actions: readonly ScenarioAction[]) => ChordRingRepairSuggestion | undefined
+type Repair = (label: string, actions: readonly ChordActionInput[]) => ChordRingRepairSuggestion | undefined
 
 /** The numbers of maintenance rounds to try, in this order. If the largest number fails, no repair is suggested. */
 const ROUNDS = [1, 2, 4, 8, 16] as const
@@ -50,10 +49,10 @@ const MAX_NODES_FOR_PAIR_TRIALS = 4
  */
 export function findChordProblemsAtEndOfRun(
   world: World<ChordState>,
-  scenario: Scenario,
+  scenario: ChordScenario,
   isWatched = false,
 ): readonly BlockedWorkExplanation[] {
-  const config = scenario.config as ChordConfig
+  const config = scenario.config
   const view = analyzeChordRing(world)
   const waiting = unanswered(world)
   const wrong = nodesWithWrongPointers(view)
@@ -69,7 +68,7 @@ export function findChordProblemsAtEndOfRun(
       : wrong.length === 0
         ? NOTHING
         : findSmallestRemedy(world, view, trial, repaired)
-  const heal: readonly ScenarioAction[] = isPartitioned ? [{ do: 'heal' }] : []
+  const heal: readonly ChordActionInput[] = isPartitioned ? [{ do: 'heal' }] : []
   const found = isPartitioned ? [PARTITIONED_NETWORK_PROBLEM] : []
   const remedy = repair && { ...repair, actions: [...heal, ...repair.actions] }
   if (allDown) found.push({ says: say`All nodes are down`, remedy: repair })
@@ -111,12 +110,12 @@ function whyUnanswered(operation: UserOperation, world: World<ChordState>): Sent
 function retryRemedy(
   { description }: UserOperation,
   { members }: ChordRingAnalysis,
-  before: readonly ScenarioAction[] | undefined,
+  before: readonly ChordActionInput[] | undefined,
 ): ChordRingRepairSuggestion | undefined {
   const { do: verb, key: sought, from, ...rest } = description as ChordOperation & { value?: string }
   const origin = members.includes(from) ? from : members[0]
   if (before === undefined || origin === undefined) return undefined
-  const action: ScenarioAction = { do: verb, from: origin, key: sought, ...rest }
+  const action = { do: verb, from: origin, key: sought, ...rest } as ChordActionInput
   return { label: `Retry from node ${origin}`, actions: [...before, action] }
 }
 
@@ -190,16 +189,16 @@ function createRepair(
 }
 
 const analyzeAfter =
-  (world: World<ChordState>, trial: DhtWhatIfSimulator<ChordState>) => (actions: readonly ScenarioAction[]) => {
+  (world: World<ChordState>, trial: DhtWhatIfSimulator<ChordState>) => (actions: readonly ChordActionInput[]) => {
     const tried = actions.length === 0 ? world : trial(actions)
     return tried && analyzeChordRing(tried)
   }
 
 /** Returns at most two calls of stabilize() that make all pointers correct after `actions`, if there are such calls. */
 function findFewStabilizations(
-  actions: readonly ScenarioAction[],
+  actions: readonly ChordActionInput[],
   after: ReturnType<typeof analyzeAfter>,
-): ScenarioAction[] | undefined {
+): ChordActionInput[] | undefined {
   const view = after(actions)
   if (view === undefined) return undefined
   const wrong = nodesWithWrongPointers(view)
@@ -208,7 +207,7 @@ function findFewStabilizations(
   const pairs =
     wrong.length <= MAX_NODES_FOR_PAIR_TRIALS ? wrong.flatMap((a) => withoutItem(wrong, a).map((b) => [a, b])) : []
   return [...singles, ...pairs]
-    .map((ids) => ids.map((id) => ({ do: 'stabilize', node: id })))
+    .map((ids) => ids.map((id): ChordActionInput => ({ do: 'stabilize', node: id })))
     .find((calls) => isIdeal(after([...actions, ...calls])))
 }
 
@@ -229,7 +228,7 @@ function findSmallestRemedy(
   if (first !== undefined) {
     const [via = first] = members
     const joins = outside.map(
-      (id): ScenarioAction => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }),
+      (id): ChordActionInput => (id === via ? { do: 'create', node: id } : { do: 'join', node: id, via }),
     )
     const joiners = outside.length === 1 ? `node ${first}` : `${outside.length} nodes`
     const found =
@@ -252,12 +251,12 @@ function findSmallestRemedy(
 function recovery(
   world: World<ChordState>,
   repaired: Repair,
-  joins: readonly ScenarioAction[] = [],
+  joins: readonly ChordActionInput[] = [],
 ): ChordRingRepairSuggestion | undefined {
   const crashed = dhtNodesWithStatus(world, 'crashed')
   if (crashed.length === 0) return undefined
   const label = crashed.length === 1 ? `Recover node ${crashed[0]}` : `Recover ${crashed.length} nodes`
-  const recovers = crashed.map((id): ScenarioAction => ({ do: 'recover', node: id }))
+  const recovers = crashed.map((id): ChordActionInput => ({ do: 'recover', node: id }))
   return repaired(label, [...recovers, ...joins])
 }
 
@@ -265,21 +264,21 @@ function recovery(
  * The last resort: all nodes outside the largest ring rejoin it with their keys. If there is no ring, one node creates
  * a new ring.
  */
-function rejoinActions({ live, cycles }: ChordRingAnalysis): ScenarioAction[] {
+function rejoinActions({ live, cycles }: ChordRingAnalysis): ChordActionInput[] {
   const [largest = []] = cycles.toSorted(descendingBy('length'))
   const others = withoutItems(live, largest)
   const via = largest[0] ?? (others.shift() as DhtId)
-  const starts: readonly ScenarioAction[] =
+  const starts: readonly ChordActionInput[] =
     largest.length > 0
       ? []
       : [
-          { do: 'fail', node: via },
+          { do: 'crash', node: via },
           { do: 'create', node: via },
         ]
   return [
-    ...others.map((id): ScenarioAction => ({ do: 'fail', node: id })),
+    ...others.map((id): ChordActionInput => ({ do: 'crash', node: id })),
     ...starts,
-    ...others.flatMap((id): ScenarioAction[] => [
+    ...others.flatMap((id): ChordActionInput[] => [
       { do: 'join', node: id, via },
       { do: 'stabilize', node: 'all' },
     ]),

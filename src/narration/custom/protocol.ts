@@ -1,5 +1,7 @@
 import type { ModelCheckTransition } from '../../engine/checker/modelCheckResult.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { loadCustomProtocol } from '../../protocols/custom/protocol.ts'
+import type { CustomAction } from '../../protocols/custom/state.ts'
 import { createFactNarration, withNarration } from '../createFactNarration.ts'
 import { defineMilestones } from '../defineMilestones.ts'
 import { customProtocolSentences, describeCustomProtocolEvent } from './sentences.ts'
@@ -17,8 +19,8 @@ function describeCustomProtocolTransition<M>(
     case 'fire':
       return `The timer "${(transition.timer as { kind: string }).kind}" fires at ${transition.node}.`
     case 'act': {
-      const { do: verb, node, name } = transition.action
-      if (verb === 'command') return `${node} runs the command "${String(name)}".`
+      const { do: verb, node } = transition.action
+      if (verb === 'command') return `${node} runs the command "${fieldsOf<CustomAction>(transition.action).name}".`
       if (node !== undefined) return `${node} ${verb === 'crash' ? 'crashes' : 'recovers'}.`
       return verb === 'heal' ? 'The network partition heals.' : 'The network is partitioned.'
     }

@@ -1,7 +1,6 @@
 import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findById, withoutItem } from '../../engine/text/collections.ts'
 import { resourcesLeftUnderQuotaLimit, resourcesMissingForGuarantee } from '../../protocols/mesos/allocator/quota.ts'
 import { planTaskLaunches } from '../../protocols/mesos/framework/placement.ts'
@@ -25,6 +24,7 @@ import {
   sumResources,
 } from '../../protocols/mesos/resources.ts'
 import { getMesosOperationsAbout } from '../../protocols/mesos/result.ts'
+import type { MesosActionInput } from '../../protocols/mesos/scenario/config.ts'
 import {
   FIRST_MESOS_MASTER_NAME,
   type FrameworkTask,
@@ -103,7 +103,7 @@ function formatClaim(claim: StuckTaskClaim, world: MesosWorld): Sentence {
 function diagnoseUnreachable(
   name: string,
   world: MesosWorld,
-): { why: string; remedy: NonNullable<BlockedWorkExplanation['remedy']> } | undefined {
+): { why: string; remedy: NonNullable<BlockedWorkExplanation<MesosActionInput>['remedy']> } | undefined {
   if (isNodeCrashed(world, name))
     return { why: 'is down', remedy: { label: `Recover ${name}`, actions: [{ do: 'recover', node: name }] } }
   return isPartitionedFromMesosLeader(world, name)
@@ -184,7 +184,7 @@ export function diagnoseMesosQuota(name: string, task: string, world: MesosWorld
   return withRemedy(
     say`${nodeInSentence(name)}’s ${formatMesosTaskAfterOwner(world, name, task)} is waiting, because the quota for ${roles} reserves ${kept.join(', ')}`,
     `End the reservation for ${roles}`,
-    ...reservingRoles.map(({ role, quota }) => ({ do: 'setQuota', role, limit: quota.limit })),
+    ...reservingRoles.map(({ role, quota }): MesosActionInput => ({ do: 'setQuota', role, limit: quota.limit })),
   )
 }
 
@@ -229,7 +229,7 @@ function diagnoseOversizedTask(
   if (isNodeCrashed(world, unreachable) && why !== undefined)
     return { says: say`${waits} ${why.why}`, remedy: why.remedy }
   // An agent stops trying to register after too many unanswered attempts, so it must be restarted.
-  const restart = [
+  const restart: MesosActionInput[] = [
     { do: 'crash', node: unreachable },
     { do: 'recover', node: unreachable },
   ]
@@ -253,7 +253,7 @@ function diagnoseStarvation(name: string, world: MesosWorld): BlockedWorkExplana
     (other) => other !== name && frameworks[other]?.suppressed === false && isNodeUp(world, other),
   )
   if (others.length === 0) return suggestRevive(name)
-  const suppress = others.map((framework) => ({ do: 'suppress', framework }))
+  const suppress = others.map((framework): MesosActionInput => ({ do: 'suppress', framework }))
   const says = say`${nodeInSentence(name)} is starving, because the offers go to other frameworks, which decline them`
   return withRemedy(says, `Offer only to ${name}`, ...suppress, { do: 'revive', framework: name })
 }
@@ -263,6 +263,6 @@ function suggestRevive(framework: string): BlockedWorkExplanation {
   return withRemedy(says, 'Request offers again', { do: 'revive', framework })
 }
 
-function withRemedy(says: Sentence, label: string, ...actions: ScenarioAction[]): BlockedWorkExplanation {
+function withRemedy(says: Sentence, label: string, ...actions: MesosActionInput[]): BlockedWorkExplanation {
   return { says, remedy: { label, actions } }
 }

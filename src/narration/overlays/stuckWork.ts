@@ -1,11 +1,12 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { indexItemsBy } from '../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
 import { createDhtWhatIfSimulator, type DhtWhatIfSimulator } from '../../protocols/dht/trialRun.ts'
+import type { OverlayActionInput } from '../../protocols/overlays/config.ts'
 import { GlobalViewOfOverlay } from '../../protocols/overlays/globalView.ts'
 import { clearPendingOverlayWork, type OverlayNodeState } from '../../protocols/overlays/peer.ts'
 import { overlayProtocol } from '../../protocols/overlays/protocol.ts'
@@ -72,14 +73,14 @@ function suggestRepair(
   trial: TrialRun,
 ): BlockedWorkExplanation {
   const says = say`Routing tables or keys are out of date at ${fewDhtNodesInSentence(outdated)}`
-  const repair: ScenarioAction = { do: 'repair', node: 'all' }
+  const repair = { do: 'repair', node: 'all' } as const
   if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
   for (const [label, action] of [
     ['Repair all', repair],
     [`Repair all via node ${via}`, { ...repair, via }],
   ] as const) {
     for (let rounds = 1; rounds <= MAX_REPAIR_ROUNDS; rounds++) {
-      const actions = Array<ScenarioAction>(rounds).fill(action)
+      const actions = Array<OverlayActionInput>(rounds).fill(action)
       const after = trial(actions)
       if (after !== undefined && findOutdatedOverlayNodes(new GlobalViewOfOverlay(after)).length === 0)
         return { says, remedy: { label, actions } }

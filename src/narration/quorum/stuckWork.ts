@@ -4,11 +4,10 @@ import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { indexItemsBy, withoutItem, withoutItems } from '../../engine/text/collections.ts'
 import { capitalize } from '../../engine/text/plural.ts'
 import { findClientOperation } from '../../protocols/quorum/client/operations.ts'
-import type { QuorumConfig } from '../../protocols/quorum/config.ts'
+import type { QuorumActionInput, QuorumConfig, QuorumScenario } from '../../protocols/quorum/config.ts'
 import { didOperationSucceed, quorumRequestOf } from '../../protocols/quorum/invariants/checkOperation.ts'
 import { summarizeLiveReplicaFreshness } from '../../protocols/quorum/invariants/invariantInput.ts'
 import type {
@@ -40,15 +39,18 @@ type QuorumWorld = World<QuorumNodeState>
 interface Obstacle {
   readonly why: Sentence
   readonly label: string
-  readonly action: ScenarioAction
+  readonly action: QuorumActionInput
 }
 
 /**
  * Returns the work that is unfinished at the end of a run: unsuccessful operations, undelivered hints and diverged
  * replicas.
  */
-export function findUnfinishedQuorumWork(world: QuorumWorld, { config, actions }: Scenario): BlockedWorkExplanation[] {
-  const quorum = config as QuorumConfig
+export function findUnfinishedQuorumWork(
+  world: QuorumWorld,
+  { config, actions }: QuorumScenario,
+): BlockedWorkExplanation[] {
+  const quorum = config
   const compares = quorum.antiEntropy_s !== undefined || actions.some((action) => action.do === 'antiEntropy')
   const repairs = quorum.scheme === 'quorum' && (quorum.read !== 'none' || compares)
   return [
@@ -77,7 +79,8 @@ function findUnsuccessfulOperations({ operations }: QuorumWorld): UserOperation[
 }
 
 function suggestRetry(operation: UserOperation, world: QuorumWorld, config: QuorumConfig): BlockedWorkExplanation {
-  const { node: client, result } = operation
+  const { result } = operation
+  const client = String(operation.node)
   const request = quorumRequestOf(operation)
   // A get also writes if it repairs replicas before it returns.
   const isWriting = request.do === 'put' || config.read === 'blockingRepair' || config.read === 'writeBack'
@@ -95,7 +98,7 @@ function suggestRetry(operation: UserOperation, world: QuorumWorld, config: Quor
       : clientObstacles.length > 0
         ? say`${call} never returns, because ${nodeInSentence(client)} is down`
         : say`${call} has not returned`
-  const retry: ScenarioAction =
+  const retry: QuorumActionInput =
     request.do === 'put'
       ? { do: 'put', client, key: request.key, value: request.value, ...(request.level && { w: request.level }) }
       : { do: 'get', client, key: request.key, ...(request.level && { r: request.level }) }
@@ -175,7 +178,7 @@ function suggestHintDelivery(
     ...obstaclesToWrites(writer, home, world),
   ])
   const puts = lacking.map(
-    ({ value, version: { writer } }): ScenarioAction => ({ do: 'put', client: writer, key, value }),
+    ({ value, version: { writer } }): QuorumActionInput => ({ do: 'put', client: writer, key, value }),
   )
   return { says, remedy: createRemedy([...obstacles, ...writers], 'repeat the write', puts) }
 }
@@ -195,7 +198,7 @@ function findDivergedReplicas(world: QuorumWorld): BlockedWorkExplanation[] {
     const lack = outdated.length === 1 ? 'lacks' : 'lack'
     const says = say`${replicasInSentence(outdated)} ${lack} the latest value of ${keyInSentence(key)}, ${replicaValueInSentence(newest)}`
     const obstacles = others.flatMap((name) => obstaclesBetween(source, name, world))
-    const comparisons = others.map((name): ScenarioAction => ({ do: 'antiEntropy', node: source, with: name }))
+    const comparisons = others.map((name): QuorumActionInput => ({ do: 'antiEntropy', node: source, with: name }))
     return [{ says, remedy: createRemedy(obstacles, `run anti-entropy with ${source}`, comparisons) }]
   })
 }
@@ -203,7 +206,7 @@ function findDivergedReplicas(world: QuorumWorld): BlockedWorkExplanation[] {
 const crashObstacle = (name: Address): Obstacle => ({
   why: say`${nodeInSentence(name)} is down`,
   label: `recover ${name}`,
-  action: { do: 'recover', node: name },
+  action: { do: 'recover', node: String(name) },
 })
 
 /** Returns the obstacles that keep a node from reaching a replica. */
@@ -211,7 +214,7 @@ function obstaclesBetween(from: Address, home: QuorumNodeName, world: QuorumWorl
   return [
     ...[from, home].filter((name) => isNodeCrashed(world, name)).map(crashObstacle),
     ...(areSeparatedByPartition(world.networkPartition, from, home)
-      ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } }]
+      ? [{ why: say`the network is partitioned`, label: 'heal the network', action: { do: 'heal' } as const }]
       : []),
   ]
 }
@@ -237,7 +240,7 @@ const MAX_LABEL_STEPS = 2
 function createRemedy(
   obstacles: readonly Obstacle[],
   finalLabel: string,
-  last: readonly ScenarioAction[],
+  last: readonly QuorumActionInput[],
 ): BlockedWorkExplanation['remedy'] {
   const uniqueObstacles = [...indexItemsBy(obstacles, (obstacle) => JSON.stringify(obstacle.action)).values()]
   const labels = [...uniqueObstacles.map(({ label }) => label), finalLabel].filter(Boolean)

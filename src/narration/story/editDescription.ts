@@ -1,3 +1,4 @@
+import { withoutGuessedSubjects } from '../../engine/scenario/guessedSubjects.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import { capitalize } from '../../engine/text/plural.ts'
@@ -139,9 +140,11 @@ type KeySteps = Scenario['beats']
 
 const withoutSubjects = (keySteps: KeySteps) => keySteps?.map((keyStep) => ({ ...keyStep, subjects: undefined }))
 
-/** A copy from an earlier release has no subjects, and still counts as the same. */
+/** A copy from an earlier release has only guessed subjects, and still counts as the same. */
 export const areSameKeySteps = (copy: KeySteps, original: KeySteps): boolean =>
-  copy === original || haveSameJsonText(copy, original) || haveSameJsonText(copy, withoutSubjects(original))
+  copy === original ||
+  haveSameJsonText(copy, original) ||
+  haveSameJsonText(copy?.map(withoutGuessedSubjects), withoutSubjects(original))
 
 /**
  * Returns the first step at which a scenario's key steps may be false, or `Infinity`. An edited built-in scenario is
@@ -174,6 +177,6 @@ export function serializeScenarioAction(action: ScenarioAction): string {
     message: _message,
     message_name: _name,
     ...rest
-  } = action
+  }: ScenarioAction & { message?: unknown; message_name?: unknown } = action
   return JSON.stringify([at_step !== undefined, rest])
 }

@@ -12,24 +12,29 @@ import type { Scenario, ScenarioAction, ScenarioKeyStep } from '../../engine/sce
 export type AnyProtocol = LabProtocol<unknown, unknown, unknown, unknown> & { readonly story?: LabStory }
 
 /** A recorded run as a lab's story reads it. `F` is the union of the lab's facts. */
-export interface FinishedRun<State = unknown, Config = unknown, F extends Fact = Fact> {
+export interface FinishedRun<
+  State = unknown,
+  Config = unknown,
+  F extends Fact = Fact,
+  Action extends ScenarioAction = ScenarioAction,
+> {
   /** The scenario, including the user's actions. */
-  readonly scenario: Scenario<Config>
+  readonly scenario: Scenario<Config, Action>
   readonly recording: Recording<State>
   readonly end: Frame<State>
   /** The actions that the user added to the original run and that took effect, in the order of their steps. */
-  readonly changes: readonly UserChange<State>[]
+  readonly changes: readonly UserChange<State, Action>[]
   /** The built-in scenario or the lecture's example that the run is based on, if any. */
-  readonly builtIn: Scenario | undefined
+  readonly builtIn: Scenario<Config, Action> | undefined
   /** The scenario before the user's actions and edits. Undefined if it is unchanged. */
-  readonly originalScenario: Scenario | undefined
+  readonly originalScenario: Scenario<Config, Action> | undefined
   /**
    * One experiment for each change that was tested, the user's changes first. Empty until the tests have finished, and
    * for a run that is too large to repeat. A conclusion may call a change a cause, or harmless, only on this evidence.
    */
-  readonly experiments: readonly CauseExperiment<State, Config, F>[]
+  readonly experiments: readonly CauseExperiment<State, Config, F, Action>[]
   /** The run before the user's actions and edits. Undefined if there is none, or if it is too long to record again. */
-  readonly original: FinishedRun<State, Config, F> | undefined
+  readonly original: FinishedRun<State, Config, F, Action> | undefined
   /**
    * Returns the facts of one kind, in order, without those of routine steps. Finding facts runs the handlers again, so
    * the result is undefined for a very long run. Use the milestones and the final state then.
@@ -37,19 +42,19 @@ export interface FinishedRun<State = unknown, Config = unknown, F extends Fact =
   facts<Kind extends F['kind']>(kind: Kind): readonly ReportedFact<Extract<F, { kind: Kind }>, State>[] | undefined
 }
 
-export interface UserChange<State = unknown> {
-  readonly action: ScenarioAction
+export interface UserChange<State = unknown, Action extends ScenarioAction = ScenarioAction> {
+  readonly action: Action
   /** The first step of the action. */
   readonly step: Step<State>
 }
 
 /** Something that may have caused the outcome: a user's action, a changed setting, or a fault of the lesson itself. */
-export interface RunChange<State = unknown> {
+export interface RunChange<State = unknown, Action extends ScenarioAction = ScenarioAction> {
   readonly isByUser: boolean
   /** A noun phrase, such as "the crash of w2". */
   readonly name: Sentence
   /** The action with its index in the scenario, and its first step. Undefined for a setting. */
-  readonly action?: ScenarioAction
+  readonly action?: Action
   readonly actionIndex?: number
   readonly step?: Step<State>
   /** The paths of the changed settings, such as `config.w` or `seed`. Settings that are valid only together are one change. */
@@ -69,15 +74,20 @@ export interface OutcomePart {
 }
 
 /** The result of running a scenario again without one change. */
-export interface CauseExperiment<State = unknown, Config = unknown, F extends Fact = Fact> {
-  readonly change: RunChange<State>
+export interface CauseExperiment<
+  State = unknown,
+  Config = unknown,
+  F extends Fact = Fact,
+  Action extends ScenarioAction = ScenarioAction,
+> {
+  readonly change: RunChange<State, Action>
   readonly matters: boolean
   /**
    * The other changes that `repeated` lacks too, because each of them would be enough for the outcome. Usually empty.
    * Actions on messages that are no longer sent are not listed.
    */
-  readonly alsoRemoved: readonly RunChange<State>[]
-  readonly repeated: FinishedRun<State, Config, F>
+  readonly alsoRemoved: readonly RunChange<State, Action>[]
+  readonly repeated: FinishedRun<State, Config, F, Action>
   /** The parts of the outcome that differ, the most important first. Empty if the change does not matter. */
   readonly differences: readonly { readonly now: OutcomePart | undefined; readonly without: OutcomePart | undefined }[]
 }
@@ -140,11 +150,10 @@ export interface RunMeasure {
 }
 
 /** One thing to try next: actions at the end of the run, or a new run with other settings or a later end. */
-export type SuggestedChange<Config = unknown> = { readonly question: string; readonly label: string } & (
-  | { readonly actions: readonly ScenarioAction[] }
-  | { readonly config: Partial<Config> }
-  | { readonly until_ms: number }
-)
+export type SuggestedChange<Config = unknown, Action extends ScenarioAction = ScenarioAction> = {
+  readonly question: string
+  readonly label: string
+} & ({ readonly actions: readonly Action[] } | { readonly config: Partial<Config> } | { readonly until_ms: number })
 
 export type FigureToggles = Readonly<Record<string, boolean | undefined>>
 

@@ -19,7 +19,7 @@ export interface LiveKernelHooks<M, T> {
  * A kernel that can run forever. Its scenario can be replaced while the nodes keep their states, and it reports
  * operations instead of logging them.
  */
-export class LiveKernel<S, M, T, C> extends Kernel<S, M, T, C> {
+export class LiveKernel<S, M, T, C, Action extends ScenarioAction = ScenarioAction> extends Kernel<S, M, T, C> {
   readonly #protocol: LabProtocol<S, M, T, C>
   readonly #hooks: LiveKernelHooks<M, T>
   readonly #current: { scenario: Scenario; behavior: ProtocolBehavior<S, M, T, C> }
@@ -56,7 +56,7 @@ export class LiveKernel<S, M, T, C> extends Kernel<S, M, T, C> {
     this.#current.behavior = this.#protocol.behavior(this.#current.scenario)
   }
 
-  perform(action: ScenarioAction): void {
+  perform(action: Action): void {
     for (const instruction of instructionsForAction(action, this.#protocol, this.#current.scenario, this))
       this.execute(instruction)
   }

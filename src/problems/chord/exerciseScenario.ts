@@ -1,8 +1,8 @@
 import { Recorder } from '../../engine/record/recorder.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { chordConfigOfExercise } from '../../page-models/chord/ring-exercise/chordExercise.ts'
 import type { ChordExerciseSolution } from '../../page-models/chord/ring-exercise/solveExercise.ts'
+import type { ChordActionInput } from '../../protocols/chord/config.ts'
 import { createProblemScenarioHeader, readProblemScenario } from '../observedRun.ts'
 import { createChordExerciseKeySteps } from './exerciseKeySteps.ts'
 import { createJoinAndStabilizeActions } from './ringScenario.ts'
@@ -28,16 +28,16 @@ export function runChordExercise(solution: ChordExerciseSolution) {
  * Returns the scenario's actions. Maintenance runs only on the nodes whose pointers must change. On the other nodes, it
  * would only make the run longer.
  */
-function listActions({ answer, rows }: ChordExerciseSolution): ScenarioAction[] {
+function listActions({ answer, rows }: ChordExerciseSolution): ChordActionInput[] {
   if (answer.kind === 'lookup') return [{ do: 'lookup', from: answer.from, key: answer.key }]
   const { node, predecessor, successor, changedRows } = answer
-  const fixFingers = changedRows.map(({ id }) => ({ do: 'fixFingers', node: id }))
+  const fixFingers = changedRows.map(({ id }): ChordActionInput => ({ do: 'fixFingers', node: id }))
   if (answer.kind === 'join')
     return [...createJoinAndStabilizeActions(node, predecessor), { do: 'fixFingers', node }, ...fixFingers]
   // The node before the predecessor also has the failed node in its successor list.
-  const secondPredecessor = rows.at(rows.findIndex(({ id }) => id === predecessor) - 1)?.id
+  const secondPredecessor = rows.at(rows.findIndex(({ id }) => id === predecessor) - 1)?.id ?? predecessor
   return [
-    { do: 'fail', node },
+    { do: 'crash', node },
     { do: 'checkPredecessor', node: successor },
     { do: 'stabilize', node: predecessor },
     { do: 'stabilize', node: secondPredecessor },

@@ -6,8 +6,9 @@ import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import { CHORD_NODE } from '../quantity.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -70,7 +71,7 @@ function solve(task: FingerTask): SolvedProblem {
   const parts = fingers.map(
     (finger, i): ProblemPart => ({
       label: `Finger ${i + firstFinger}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(CHORD_NODE),
       expected: finger,
       working: formatFingerStartCalculation(task, node, i),
       explanation: `Finger ${i + firstFinger} is node ${finger}, the first node at or after ID ${startOf(task, i)}.`,

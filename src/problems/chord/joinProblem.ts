@@ -3,7 +3,8 @@ import type { ChordState } from '../../protocols/chord/messages.ts'
 import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
+import { CHORD_NODE } from '../quantity.ts'
 import { runChordExercise } from './exerciseScenario.ts'
 import {
   explainWrongChangedFingerTables,
@@ -67,7 +68,7 @@ function solve(task: ChordJoinQuestion): SolvedProblem {
   const range = `(${predecessor}, ${joining}]`
   const successorPart: ProblemPart = {
     label: `Successor of node ${joining}`,
-    input: NUMERIC_ANSWER_INPUT,
+    input: createNumberInput(CHORD_NODE),
     expected: successor,
     explanation: `The successor of node ${joining} is node ${successor}, the next node clockwise.`,
     diagnose: (value) => explainWrongJoinSuccessor(task, value),
@@ -75,7 +76,7 @@ function solve(task: ChordJoinQuestion): SolvedProblem {
   }
   const predecessorPart: ProblemPart = {
     label: `Predecessor of node ${joining}`,
-    input: NUMERIC_ANSWER_INPUT,
+    input: createNumberInput({ names: CHORD_NODE.names }),
     expected: predecessor,
     explanation: `The predecessor of node ${joining} is node ${predecessor}, the next node counterclockwise.`,
     diagnose: (value) => explainWrongJoinPredecessor(task, answer, value),
@@ -83,7 +84,7 @@ function solve(task: ChordJoinQuestion): SolvedProblem {
   }
   const keysPart: ProblemPart = {
     label: `Keys that move to node ${joining}`,
-    input: { kind: 'set' },
+    input: { kind: 'set', names: ['key', 'K', 'ID'] },
     expected: movedKeys,
     explanation: `Node ${joining} now owns the range ${range}, ${movedKeys.length === 0 ? 'which has no stored key' : `so it takes over ${formatIdsWithNoun('key', movedKeys)} from node ${successor}`}.`,
     diagnose: (value) => explainWrongListOfMovedKeys(task, answer, value),
@@ -91,7 +92,7 @@ function solve(task: ChordJoinQuestion): SolvedProblem {
   }
   const tablesPart: ProblemPart = {
     label: 'Existing nodes whose finger tables change',
-    input: { kind: 'set' },
+    input: { kind: 'set', names: CHORD_NODE.names },
     expected: changedTables,
     explanation: `A table changes if it has a finger that starts in ${range}. That is true for ${formatIdsWithNoun('node', changedTables)}.`,
     diagnose: (value) => explainWrongChangedFingerTables(task, answer, value),

@@ -2,8 +2,9 @@ import { solveChordExercise } from '../../page-models/chord/ring-exercise/solveE
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import { CHORD_NODE } from '../quantity.ts'
 import { runChordExercise } from './exerciseScenario.ts'
 import { explainLookupHop, explainWrongLookupPath, type LookupPathQuestion } from './lookupHops.ts'
 import { createPracticeRing, fingersOnPracticeRing, firstNodeAtOrAfter, lastNodeBefore } from './ring.ts'
@@ -59,7 +60,7 @@ function solve(task: LookupPathQuestion): SolvedProblem {
   const parts: ProblemPart[] = [
     {
       label: `First hop from node ${from}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(CHORD_NODE),
       expected: path[1] as DhtId,
       explanation: explainLookupHop(task, from, path[1] as DhtId),
       diagnose: (value) => (typeof value === 'number' ? explainWrongLookupPath(task, path, [from, value]) : undefined),
@@ -67,7 +68,7 @@ function solve(task: LookupPathQuestion): SolvedProblem {
     },
     {
       label: `Owner of key ${key}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(CHORD_NODE),
       expected: owner,
       explanation: `Key ${key} belongs to node ${owner}, the first node at or after the key.`,
       diagnose: (value) => explainWrongSuccessor(task, key, `key ${key}`, value),
@@ -75,7 +76,7 @@ function solve(task: LookupPathQuestion): SolvedProblem {
     },
     {
       label: `Path from node ${from} to the owner`,
-      input: { kind: 'list' },
+      input: { kind: 'list', ...CHORD_NODE },
       expected: path,
       explanation: `The path is ${pathText}. ${explainLookupHop(task, path.at(-2) as DhtId, owner)}`,
       diagnose: (value) => (typeof value === 'object' ? explainWrongLookupPath(task, path, value) : undefined),

@@ -6,8 +6,9 @@ import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import { CHORD_NODE } from '../quantity.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -50,7 +51,7 @@ function solve(task: OwnerTask): SolvedProblem {
     const key = keys[i] as DhtId
     return {
       label: `Owner of key ${key}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(CHORD_NODE),
       expected: owner,
       working: `${key} ∈ (${lastNodeBefore(task, owner)}, ${owner}]`,
       explanation: `Key ${key} belongs to node ${owner}, ${reasonForOwner(key, owner)}.`,

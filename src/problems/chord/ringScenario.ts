@@ -1,4 +1,5 @@
 import { createRecord } from '../../engine/text/collections.ts'
+import type { ChordActionInput } from '../../protocols/chord/config.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { createProblemScenarioHeader } from '../observedRun.ts'
 import type { PracticeRing } from './ring.ts'
@@ -33,7 +34,7 @@ export function createChordProblemStartKeyStep(path: string, equals: unknown, cl
 }
 
 /** Returns the actions that make `node` join, and that correct all successors and predecessors. */
-export function createJoinAndStabilizeActions(node: DhtId, predecessor: DhtId) {
+export function createJoinAndStabilizeActions(node: DhtId, predecessor: DhtId): ChordActionInput[] {
   return [
     { do: 'join', node, via: predecessor },
     { do: 'stabilize', node },

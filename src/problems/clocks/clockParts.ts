@@ -1,5 +1,5 @@
 import { formatVectorTimestamp as formatVector } from '../../engine/logical-time/eventHistory.ts'
-import { NUMERIC_ANSWER_INPUT, type ProblemPart } from '../problem.ts'
+import { createNumberInput, type ProblemPart } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
 import type { TimestampedEvent } from './clockRun.ts'
 
@@ -29,7 +29,7 @@ export function createLamportTimestampQuestion({
   const own = previous?.lamport ?? 0
   return {
     label: `Lamport timestamp of event ${name}`,
-    input: NUMERIC_ANSWER_INPUT,
+    input: createNumberInput({ names: ['timestamp', 'time', 't', 'L', 'C'], labels: ['clock'] }),
     expected: lamport,
     working: `${send ? `max(${own}, ${send.lamport})` : own} + 1 = ${lamport}`,
     explanation: `Before event ${name}, the clock of ${node} is ${own}. ${send ? `The message from event ${send.name} has the timestamp ${send.lamport}. ${node} takes the maximum and` : node} adds 1, which gives ${lamport}.`,
@@ -59,7 +59,7 @@ export function createVectorTimestampQuestion(event: VectorEvent, nodes: readonl
   ]
   return {
     label: `Vector timestamp of event ${name}`,
-    input: { kind: 'list' },
+    input: { kind: 'list', labels: ['vector', 'clock', 'timestamp'] },
     expected: vector,
     working: `${send ? `max(${formatVector(own)}, ${formatVector(send.vector)})` : formatVector(own)} + ${formatVector(own.map((_, entry) => Number(entry === ownEntry)))} = ${formatVector(vector)}`,
     explanation: `${node} ${send ? `takes the maximum of each entry of its clock and of the timestamp from event ${send.name}: ${formatVector(maximum)}. Then it` : 'receives no message at this event, so it only'} adds 1 to its own entry, which gives ${formatVector(vector)}.`,

@@ -1,4 +1,4 @@
-import sources from '../../narration/custom/story/exampleSources.json' with { type: 'json' }
+import { readExampleSource } from '../../protocols/custom/examples.ts'
 
 /**
  * Returns the code of an example protocol, adapted to a problem's nodes. The example's `conclusion` is removed, because
@@ -7,11 +7,14 @@ import sources from '../../narration/custom/story/exampleSources.json' with { ty
  * @param constants replace the example's constants of the same names. They are added last, so no edit touches them.
  */
 export function adaptExampleProtocol(
-  file: keyof typeof sources,
+  file: string,
   constants: Readonly<Record<string, unknown>>,
   edits: readonly (readonly [pattern: string | RegExp, replacement: string])[],
 ): string {
-  let code = sources[file].replace(/^ {2}conclusion,\n|\n\/\/ Explains the end[\s\S]*|^ *\/\/ Break it.*\n/gm, '')
+  let code = readExampleSource({ file }).replace(
+    /^ {2}conclusion,\n|\n\/\/ Explains the end[\s\S]*|^ *\/\/ Break it.*\n/gm,
+    '',
+  )
   for (const [pattern, replacement] of edits) {
     const edited = code.replace(pattern, replacement)
     if (edited === code && pattern !== replacement)

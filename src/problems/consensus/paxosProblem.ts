@@ -3,8 +3,9 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import { createProblemScenarioHeader, listObservedSteps } from '../observedRun.ts'
-import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT, type ProblemPart } from '../problem.ts'
+import { createKnownMistakeExplainer, createNumberInput, type ProblemPart } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import { ACCEPTOR_COUNT } from '../quantity.ts'
 import { drawNodeStateTable } from '../stateTable.ts'
 import { adaptExampleProtocol } from './adaptExample.ts'
 import { generatePaxosGiven, type PaxosAcceptor, type PaxosGiven, readPaxosGiven } from './paxosGiven.ts'
@@ -104,7 +105,7 @@ function solve(given: PaxosGiven): SolvedProblem {
   const lateMessage = `accept(${late?.ballot}, ${late?.value})`
   const latePart = {
     label: `Acceptors that accept the late ${lateMessage}`,
-    input: NUMERIC_ANSWER_INPUT,
+    input: createNumberInput(ACCEPTOR_COUNT),
     expected: lateAcceptors.length,
     explanation: `An acceptor accepts unless it has promised a higher ballot, so ${joinItemsWithAnd(namesOfItems(lateAcceptors)) || 'no acceptor'} can accept ${late?.value}.`,
     at: beforePrepare.at,
@@ -125,7 +126,7 @@ function solve(given: PaxosGiven): SolvedProblem {
     ...(late ? [latePart] : []),
     {
       label: 'Promises that the proposer receives',
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ units: ['promise', 'acceptor', 'node', 'server'] }),
       expected: promises.length,
       explanation: `An acceptor must receive prepare(${ballot}) and have promised only ballots below ${ballot}. This is true of ${joinItemsWithAnd(promises) || 'no acceptor'}.`,
       diagnose: createKnownMistakeExplainer([
@@ -139,7 +140,11 @@ function solve(given: PaxosGiven): SolvedProblem {
     },
     {
       label: 'Highest accepted ballot in the promises (0 if none)',
-      input: NUMERIC_ANSWER_INPUT,
+      input: {
+        kind: 'number',
+        names: ['ballot', 'proposal', 'round', 'b', 'n'],
+        hasDecimals: !Number.isInteger(highestBallot),
+      },
       expected: highestBallot,
       explanation: `Each promise reports the acceptor’s last accepted ballot and value. ${highestBallot > 0 ? `The highest is ballot ${highestBallot}, from ${joinItemsWithAnd(namesOfItems(reporters))}.` : 'Here no promise has any to report.'}`,
       diagnose: createKnownMistakeExplainer([

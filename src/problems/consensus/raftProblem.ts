@@ -2,8 +2,9 @@ import { findByName, inclusiveIntegerRange, maxOverItems, namesOfItems } from '.
 import { formatCount } from '../../engine/text/plural.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import { formatNamedRows } from '../namedRows.ts'
-import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT, type ProblemPart } from '../problem.ts'
+import { createKnownMistakeExplainer, createNumberInput, type ProblemPart } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import { LOG_INDEX } from '../quantity.ts'
 import { drawNodeStateTable } from '../stateTable.ts'
 import { countSharedEntries, generateRaftLogsGiven, type RaftLogsGiven, readRaftLogsGiven } from './raftGiven.ts'
 import { simulateRaftElections } from './raftRun.ts'
@@ -72,7 +73,7 @@ function solve(given: RaftLogsGiven): SolvedProblem {
   if (lastWon !== undefined)
     parts.push({
       label: 'Highest index up to which all possible winners agree',
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(LOG_INDEX),
       expected: sharedIndex,
       explanation: `Only ${joinItemsWithAnd(winners)} can win, and every winner has the same entries up to index ${sharedIndex}. The next leader can overwrite any later entry that it lacks.`,
       diagnose: createKnownMistakeExplainer([
@@ -90,7 +91,7 @@ function solve(given: RaftLogsGiven): SolvedProblem {
   if (leader !== null)
     parts.push({
       label: `Highest index that ${leader} can commit in term ${term} (0 if none)`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(LOG_INDEX),
       expected: commitIndex,
       explanation: commitReason,
       diagnose: createKnownMistakeExplainer([

@@ -1,8 +1,9 @@
-import { strFromU8, strToU8 } from 'fflate'
+import { toBase64 } from '@exodus/bytes/base64.js'
+import { escapeHtml } from '../../engine/text/escapeHtml.ts'
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
-import { escapeMarkup, formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
+import { formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { drawProblemSolution, formatFigureImageHtml, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
 import {
   ACCEPTED_LIST_NOTATIONS,
@@ -61,14 +62,13 @@ const formatHtmlField = (name: string, html: readonly string[], file: string): s
   formatXmlElement(name, { format: 'html' }, formatXmlTextElement('text', html.join('\n')), file)
 
 function formatFigureFile(name: string, figure: ProblemFigure): string {
-  // `btoa` needs a string with one character per byte. Decoding the UTF-8 bytes as Latin-1 gives such a string.
-  const base64 = btoa(strFromU8(strToU8(formatFigureSvg(figure)), true))
+  const base64 = toBase64(new TextEncoder().encode(formatFigureSvg(figure)))
   return formatXmlElement('file', { name, path: '/', encoding: 'base64' }, base64)
 }
 
 function formatPart(part: ProblemPart): string {
   const label = expectsListOfNumbers(part) ? `${part.label} (${describeExpectedAnswerKind(part)})` : part.label
-  return wrapInXmlElement('p', formatLabeledValue(escapeMarkup(label), formatGap(part)))
+  return wrapInXmlElement('p', formatLabeledValue(escapeHtml(label), formatGap(part)))
 }
 
 /**

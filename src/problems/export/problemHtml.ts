@@ -1,6 +1,7 @@
+import { escapeHtml } from '../../engine/text/escapeHtml.ts'
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem } from '../problem.ts'
-import { escapeMarkup, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
+import { formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { formatCorrectAnswerAsInputText, formatLabeledValue } from './typedAnswers.ts'
 
 /** Writes the task and its conventions as paragraphs, and its program as a code block. */
@@ -26,7 +27,7 @@ export function formatSolutionHtml({ parts }: PracticeProblem): string {
       'li',
       formatXmlTextElement('strong', formatLabeledValue(part.label, formatCorrectAnswerAsInputText(part))),
       '<br/>',
-      escapeMarkup(part.explanation),
+      escapeHtml(part.explanation),
       ...(part.working ? [formatXmlTextElement('em', part.working)] : []),
     ),
   )

@@ -64,6 +64,9 @@ function createShortAnswerQuestion(title: string, parts: readonly ProblemPart[])
   const order = `Type all ${parts.length} answers in one line, in the order above, separated by ${hasLists ? 'semicolons' : 'commas'}.`
   const sentences = [
     ...(parts.length > 1 ? [order] : []),
+    ...(parts.some(({ input }) => input.kind !== 'choice')
+      ? ['Write numbers in digits only, without names or units.']
+      : []),
     ...describeHowToTypeLists(parts),
     `Example with made-up values: ${parts.map(formatExampleValue).join(partSeparators[0])}`,
   ]

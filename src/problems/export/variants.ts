@@ -9,6 +9,9 @@ const MAX_EXPORTED_PROBLEMS = 1000
  */
 export const MAX_PROBLEM_EXPORT_SEED = Number.MAX_SAFE_INTEGER
 
+/** Returns a seed with ten digits, which are too many to try on the Practice page. */
+export const chooseSecretSeed = (): number => 1e9 + (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0)
+
 /** After this many seeds in a row that repeat earlier problems, a type is assumed to have no further variants. */
 const MAX_REPEATS = 300
 

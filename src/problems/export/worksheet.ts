@@ -35,10 +35,12 @@ export function formatWorksheetHtml(
     formatXmlTextElement('title', pages === 'answer-key' ? formatAnswerKeyTitle(title) : title),
     includesStyles ? wrapInXmlElement('style', WORKSHEET_CSS) : '',
   )
+  // The seed of the first problem determines all others. It shows which answer key belongs to which worksheet.
+  const seed = formatXmlTextElement('small', `Seed ${sheets[0]?.problems[0]?.problem.seed}`)
   const body = wrapInXmlElement(
     'body',
-    ...(pages === 'answer-key' ? [] : sheets.map(formatSheet)),
-    ...(pages === 'worksheet' ? [] : sheets.map(formatAnswerKey)),
+    ...(pages === 'answer-key' ? [] : sheets.map((sheet) => formatSheet(sheet, seed))),
+    ...(pages === 'worksheet' ? [] : sheets.map((sheet) => formatAnswerKey(sheet, seed))),
   )
   return `<!doctype html>\n${formatXmlElement('html', { lang: 'en' }, head, body)}\n`
 }
@@ -66,8 +68,7 @@ export function createWorksheetOfVariants(groups: readonly ProblemVariants[]): W
 export const formatWorksheetProblemHeading = (type: ProblemType, index: number): string =>
   `Problem ${index + 1}. ${formatProblemExportTitle([type])}`
 
-/** The sheet omits the seeds, because a student could use a seed to look up the answer on the Practice page. */
-function formatSheet({ title, problems }: Sheet): string {
+function formatSheet({ title, problems }: Sheet, seedHtml: string): string {
   const articles = problems.map(({ heading, problem }) => {
     const rows = problem.parts.map(formatAnswerRow)
     const table = wrapInXmlElement('table', formatXmlTextElement('caption', problem.partsTitle), ...rows)
@@ -79,7 +80,11 @@ function formatSheet({ title, problems }: Sheet): string {
     )
   })
   const name = formatXmlTextElement('span', 'Name:', { class: 'name' })
-  return wrapInXmlElement('section', wrapInXmlElement('header', formatXmlTextElement('h1', title), name), ...articles)
+  return wrapInXmlElement(
+    'section',
+    wrapInXmlElement('header', formatXmlTextElement('h1', title), seedHtml, name),
+    ...articles,
+  )
 }
 
 function formatAnswerRow({ label, input }: ProblemPart): string {
@@ -92,7 +97,7 @@ function formatAnswerRow({ label, input }: ProblemPart): string {
   )
 }
 
-function formatAnswerKey({ title, problems }: Sheet): string {
+function formatAnswerKey({ title, problems }: Sheet, seedHtml: string): string {
   const articles = problems.map(({ heading, problem }) =>
     wrapInXmlElement(
       'article',
@@ -112,7 +117,7 @@ function formatAnswerKey({ title, problems }: Sheet): string {
   return formatXmlElement(
     'section',
     { class: 'key' },
-    formatXmlTextElement('h1', formatAnswerKeyTitle(title)),
+    wrapInXmlElement('header', formatXmlTextElement('h1', formatAnswerKeyTitle(title)), seedHtml),
     ...articles,
   )
 }

@@ -9,7 +9,7 @@ p { margin: 0 0 1.5mm }
 pre { margin: 0 0 1.5mm 4mm; font-size: 9.5pt; white-space: pre-wrap }
 ul { margin: 0; padding: 0; list-style: none; font-size: 9.5pt }
 li { margin-bottom: 1.2mm }
-small { color: #414956; font-size: 9.5pt }
+small { color: #414956; font-size: 9.5pt; white-space: nowrap }
 svg { width: 100%; height: auto; max-height: 76mm }
 em { display: inline-block; color: #414956 }
 table { width: 100%; border-collapse: collapse }

@@ -18,8 +18,9 @@ import { simulateSmallHadoopRun } from '../../page-models/mapreduce/simulateSmal
 import type { BlockInfo } from '../../protocols/hdfs/state.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart } from '../problem.ts'
-import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createKnownMistakeExplainer, createNumberInput } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import { MEGABYTES } from '../quantity.ts'
 import { formatReplicaDatanodeList } from './placementChoices.ts'
 import { drawHdfsPlacementFigure } from './placementFigure.ts'
 import {
@@ -68,6 +69,11 @@ export const hdfsPlacementProblem: ProblemDefinition<HdfsPlacementQuestion> = {
 /** Rounds a size to three decimal places, so that a student can enter it. */
 const toMegabytes = (bytes: number) => Number((bytes / BYTES_PER_MB).toFixed(3))
 
+const createSizeInput = (size_mb: number) => ({
+  ...createNumberInput(MEGABYTES),
+  hasDecimals: !Number.isInteger(size_mb),
+})
+
 function solve(question: HdfsPlacementQuestion): SolvedProblem {
   const { sizes, replication, datanodes, writer, choices } = question
   // The run stops after the first blocks of the first file, so the totals come from the namenode's placement rule.
@@ -91,11 +97,10 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
   const placements = choices?.map((choice) => choice?.[0] ?? placement)
   const usedRacks = distinctItems(replicas.map((name) => findByName(datanodes, name)?.rack))
   const isOneFile = fileCount === 1
-  const input = NUMERIC_ANSWER_INPUT
   const parts: ProblemPart[] = [
     {
       label: 'Number of blocks',
-      input,
+      input: createNumberInput({ units: ['block', 'chunk'] }),
       expected: blocks,
       working: isOneFile
         ? `${file_mb} / ${block_mb}, rounded up`
@@ -113,7 +118,7 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
     },
     {
       label: `Size of the last block${isOneFile ? '' : ' of the first file'} (MB)`,
-      input,
+      input: createSizeInput(last_block_mb),
       expected: last_block_mb,
       working: `${file_mb} − ${fullBlocks} × ${block_mb}`,
       explanation: `The earlier blocks hold ${toMegabytes(first.fileBytes - first.lastBlockBytes)} MB, so ${last_block_mb} MB remain for the last block.`,
@@ -125,7 +130,7 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
     },
     {
       label: 'Total storage (MB)',
-      input,
+      input: createSizeInput(storage_mb),
       expected: storage_mb,
       working: `${replication} × ${total_mb}`,
       explanation: `Each byte is stored ${formatCount(replication, 'time')}, so the datanodes store ${storage_mb} MB.`,
@@ -150,7 +155,7 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
         }
       : {
           label: 'Number of racks that store the first block',
-          input,
+          input: createNumberInput({ units: ['rack'] }),
           expected: usedRacks.length,
           explanation: `One possible placement is ${placement}, in ${formatCount(usedRacks.length, 'rack')}.`,
           at: at.placement,

@@ -15,7 +15,7 @@ import {
 import type { ProblemDefinition, ProblemFieldTexts, SolvedProblem } from '../definition.ts'
 import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemPart } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
 import { describeMapOutputs, drawShuffleFigure } from './shuffleFigure.ts'
 import {
@@ -130,7 +130,7 @@ function solve(task: ShuffleQuestion): SolvedProblem {
   const parts: ProblemPart[] = [
     {
       label: `Reducer that receives key ${key}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ names: ['reducer', 'r', 'partition', 'reduce'], labels: ['task', 'hash'] }),
       expected: reducer,
       working: isHashed ? partition : undefined,
       explanation: `Key ${key} goes to reducer ${reducer}, because ${isHashed ? `its hash is ${hashOf(task, key)} and ` : ''}${partition}.`,
@@ -149,7 +149,7 @@ function solve(task: ShuffleQuestion): SolvedProblem {
     },
     {
       label: `Output value for key ${key}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ labels: ['sum', 'count', 'reduce'] }),
       expected: output,
       working: `${values.join(' + ')} = ${output}`,
       explanation: `Reduce adds up the values ${valueList}, and outputs (${key}, ${output}).`,
@@ -158,7 +158,7 @@ function solve(task: ShuffleQuestion): SolvedProblem {
     },
     {
       label: `Total number of pairs that reach the reducer of key ${key}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ units: ['pair', 'record', 'tuple'] }),
       expected: pairCount,
       working: `${fetched.map(({ length }) => length).join(' + ')} = ${pairCount}`,
       explanation: `Reducer ${reducer} is responsible for ${reducerKeys.length === 1 ? 'key' : 'keys'} ${joinItemsWithAnd(reducerKeys)}. The map tasks send it ${formatCount(pairCount, 'pair')}.`,

@@ -39,7 +39,7 @@ import {
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import { readProblemScenario } from '../observedRun.ts'
 import type { ProblemPart } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
 import { drawDrfProblem } from './drfFigure.ts'
@@ -161,7 +161,7 @@ function taskCountPart(
   const [kind = 'cpus'] = dominantResourcesOf(demand, exercise.capacity)
   return {
     label: `Tasks of ${name}`,
-    input: NUMERIC_ANSWER_INPUT,
+    input: createNumberInput({ units: ['task'] }),
     expected,
     working: `${expected} × ${demand[kind]}/${exercise.capacity[kind]} = ${formatDrfShare(dominant)}`,
     explanation:

@@ -8,7 +8,7 @@ import {
   sumResourcesByAgent,
 } from '../../protocols/mesos/resources.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
-import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT, type ProblemPart } from '../problem.ts'
+import { createKnownMistakeExplainer, createNumberInput, type ProblemPart } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
 import { drawNodeStateTable } from '../stateTable.ts'
 import {
@@ -95,7 +95,7 @@ function solve(given: OfferGiven): SolvedProblem {
   const unusedAgents = offer.filter(({ agent }) => sent.every((task) => task.agent !== agent))
   const nextPart = {
     label: `Framework A decides to ${describeReply(sent)}. How many CPUs can the master now offer to B?`,
-    input: NUMERIC_ANSWER_INPUT,
+    input: createNumberInput({ units: ['CPU', 'core', 'vCPU'] }),
     expected: nextCpus,
     explanation: `Framework A keeps only the resources of its launched tasks. The master takes back the rest, and offers ${formatCount(nextCpus, 'CPU')} to framework B.`,
     diagnose: createKnownMistakeExplainer([

@@ -2,7 +2,8 @@ import { formatCount } from '../../engine/text/plural.ts'
 import { countToleratedReplicaFailures, probabilityOfNoQuorum } from '../../experiments/quorum/voting.ts'
 import { parseFailureProbability } from '../../page-models/quorum/exercise/exerciseState.ts'
 import type { ExerciseDefinition } from '../definition.ts'
-import { expectPercentage, NUMERIC_ANSWER_INPUT, type ProblemPart } from '../problem.ts'
+import { createNumberInput, expectPercentage, type ProblemPart } from '../problem.ts'
+import { FAILURE_COUNT } from '../quantity.ts'
 import { simulateCrashesUntilNoQuorum } from './exerciseRuns.ts'
 import {
   describeTypedQuorumSystem,
@@ -34,7 +35,7 @@ export const quorumAvailabilityExercise: ExerciseDefinition<TypedQuorumSystem & 
       const tolerated = countToleratedReplicaFailures(voteCounts, need)
       const failuresPart = {
         label: `Failures that ${noun}s always tolerate`,
-        input: NUMERIC_ANSWER_INPUT,
+        input: createNumberInput(FAILURE_COUNT),
         expected: tolerated,
         explanation: `A ${noun} needs ${need} of the ${totalVotes} votes. If the replicas with the most votes fail first, ${formatCount(tolerated + 1, 'failure leaves', 'failures leave')} too few.`,
         at: outcomes.find(({ request, isOk }) => request.do === verb && !isOk)?.at,
@@ -49,7 +50,7 @@ export const quorumAvailabilityExercise: ExerciseDefinition<TypedQuorumSystem & 
     }
     const overlapPart = {
       label: `Smallest R that overlaps W = ${w}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ units: ['vote', 'replica', 'node', 'server'] }),
       expected: totalVotes - w + 1,
       working: `${totalVotes} − ${w} + 1`,
       explanation: `R + W must exceed the total of ${formatCount(totalVotes, 'vote')}, so that every read overlaps every write.`,

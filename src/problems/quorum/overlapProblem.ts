@@ -8,7 +8,8 @@ import {
 } from '../../experiments/quorum/requestRun.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart } from '../problem.ts'
-import { createKnownMistakeExplainer, NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createKnownMistakeExplainer, createNumberInput } from '../problem.ts'
+import { FAILURE_COUNT, REPLICA_COUNT } from '../quantity.ts'
 import { QUORUM_SIZE_FIELDS, readQuorumSizeFields } from './quorumFields.ts'
 import { drawReplicaRows } from './replicaRows.ts'
 
@@ -108,7 +109,7 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
   return [
     {
       label: 'Fewest replicas shared by a read and a write',
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ ...REPLICA_COUNT, labels: ['overlap'] }),
       expected: shared,
       working: shared > 0 ? `${w} + ${r} − ${n} = ${shared}` : `${w} + ${r} ≤ ${n}`,
       explanation:
@@ -123,7 +124,7 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
     },
     {
       label: `Smallest R that always overlaps W = ${w}`,
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(REPLICA_COUNT),
       expected: smallest,
       working: `${n} − ${w} + 1 = ${smallest}`,
       explanation: `A write can miss ${formatCount(n - w, 'replica')}, so a read needs one more than that: R = ${smallest}.`,
@@ -135,7 +136,7 @@ function createParts({ n, w, r }: Sizes, evidence: Evidence): ProblemPart[] {
     },
     {
       label: 'Failures that writes tolerate',
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput(FAILURE_COUNT),
       expected: tolerated,
       working: `${n} − ${w} = ${tolerated}`,
       explanation: `A write needs ${w} of the ${n} replicas, so ${formatCount(tolerated, 'replica')} can be down. One more failure blocks it.`,

@@ -7,7 +7,7 @@ import {
 import { parseQuorumRequestList, QUORUM_REQUEST_SYNTAX } from '../../page-models/quorum/exercise/requestList.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { QUORUM_SIZE_FIELDS, QUORUM_VOTES_FIELD, readQuorumSizeFields } from './quorumFields.ts'
 import { drawReplicaRows, type ReplicaFigureRow } from './replicaRows.ts'
@@ -100,7 +100,7 @@ function createVersionPart({ value, repliedBy, replicas, at }: QuorumRequestOutc
   const versions = asked.map((replica) => Number(replica.value))
   return {
     label: `Version that read ${index + 1} returns`,
-    input: NUMERIC_ANSWER_INPUT,
+    input: createNumberInput({ names: ['version', 'v'], labels: ['value'] }),
     expected: Number(value),
     working: `max(${versions.join(', ')}) = ${value}`,
     explanation: `${asked.map((replica) => `${replica.name} has version ${replica.value}`).join(', ')}. The read returns the newest of these, version ${value}.`,
@@ -120,7 +120,7 @@ function createVersionPart({ value, repliedBy, replicas, at }: QuorumRequestOutc
 function createStaleReadsPart(gets: readonly QuorumRequestOutcome[], staleReads: readonly number[]): ProblemPart {
   return {
     label: 'Stale reads (their numbers)',
-    input: { kind: 'set' },
+    input: { kind: 'set', names: ['read', 'r', 'get'] },
     expected: staleReads,
     explanation: `${staleReads.length === 1 ? 'Read' : 'Reads'} ${staleReads.join(' and ')} ${staleReads.length === 1 ? 'is' : 'are'} stale, because no replica in the read quorum received version 3, the latest completed write.`,
     diagnose(wrong) {

@@ -6,7 +6,7 @@ import { type SparkNodeState, sparkDriverOf } from '../../protocols/spark/state.
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemPart } from '../problem.ts'
-import { NUMERIC_ANSWER_INPUT } from '../problem.ts'
+import { createNumberInput } from '../problem.ts'
 import { drawSparkStagesFigure } from './stageFigure.ts'
 import { chooseRandomSparkProgram, type StageProgram } from './stageProgram.ts'
 import {
@@ -85,7 +85,7 @@ function solve(given: StageProgram, seed?: number): SolvedProblem {
   const parts: ProblemPart[] = [
     {
       label: 'RDDs with a wide dependency',
-      input: { kind: 'set' },
+      input: { kind: 'set', names: ['RDD', 'r'] },
       expected: answer.wideRdds,
       explanation: [`Only ${wideRdds}.`, ...reasons].join(' '),
       diagnose: (value) => explainWrongWideDependencies(rdds, value),
@@ -93,7 +93,7 @@ function solve(given: StageProgram, seed?: number): SolvedProblem {
     },
     {
       label: 'Number of stages',
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ units: ['stage'] }),
       expected: answer.stages,
       working: isOneJob ? `${formatCount(answer.stages - 1, 'shuffle')} + 1 = ${answer.stages}` : undefined,
       explanation: `The ${stageTotal}, because each shuffle ends a stage, and the action ends the last stage. ${contents.join('. ')}.`,
@@ -102,7 +102,7 @@ function solve(given: StageProgram, seed?: number): SolvedProblem {
     },
     {
       label: 'Number of tasks',
-      input: NUMERIC_ANSWER_INPUT,
+      input: createNumberInput({ units: ['task'] }),
       expected: answer.tasks,
       working: `${isUniform ? `${answer.stages} × ${partitions}` : taskCounts.join(' + ')} = ${answer.tasks}`,
       explanation: `Spark runs ${formatCount(answer.tasks, 'task')}, because each stage has one task for each partition that it computes.`,

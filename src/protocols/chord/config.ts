@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import {
   isObject,
@@ -9,7 +10,6 @@ import {
 } from '../../engine/scenario/schemaHelpers.ts'
 import {
   addNamesFieldToActionSchemas,
-  type CrashOrRecoverAllAction,
   crashRandomNodesActionSchema,
   defineDhtJoinActionSchema,
   dhtGetActionSchema,
@@ -203,4 +203,7 @@ export const chordActionSchema = v.variant(
 )
 
 export type ChordConfig = v.InferOutput<typeof chordConfigSchema>
-export type ChordAction = v.InferOutput<(typeof ownActions)[number]> | CrashOrRecoverAllAction
+export type ChordAction = LabAction<v.InferOutput<(typeof ownActions)[number]>, number | 'all'>
+/** An action before validation has added its defaults. */
+export type ChordActionInput = LabAction<v.InferInput<(typeof ownActions)[number]>, number | 'all'>
+export type ChordScenario = Scenario<ChordConfig, ChordAction>

@@ -15,6 +15,7 @@ import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes, validateIdRange } from '../dht/validation.ts'
 import { validateAtMost } from '../formatChecks.ts'
 import { chordProperties } from './checks/properties.ts'
+import type { ChordScenario } from './config.ts'
 import { type ChordConfig, chordActionSchema, chordConfigSchema } from './config.ts'
 import { initialRingIdentifiers } from './initialNodes.ts'
 
@@ -36,14 +37,14 @@ const chordMutations: readonly MutablePseudocodeLine[] = [
 ]
 
 /** The format of Chord scenarios: the schema, and the constraints between fields. */
-export const chordScenarioFormat: ScenarioParsingRules = {
+export const chordScenarioFormat: ScenarioParsingRules<ChordScenario> = {
   schema: scenarioSchema('chord', chordConfigSchema, chordActionSchema),
   resolve: convertIdentifiersToNumbers,
   warnings: warnAboutNamesResemblingIds,
   mutations: chordMutations,
   properties: namesOfItems(chordProperties.properties),
   nodeCount({ config }) {
-    const { nodes, virtualNodes } = config as ChordConfig
+    const { nodes, virtualNodes } = config
     return Array.isArray(nodes) ? nodes.length : nodes.count * virtualNodes
   },
   check(document, isValid) {

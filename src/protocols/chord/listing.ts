@@ -1,6 +1,6 @@
 import type { PseudocodeLine, PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
+import type { ChordAction } from './config.ts'
 import { formatEligibleFingerInterval } from './node/routing.ts'
 import type { ChordSettings } from './settings.ts'
 
@@ -154,10 +154,10 @@ const CORRECTED: readonly PseudocodeProcedure[] = [
 /** Returns the pseudocode for the protocol variant, and for the procedures that the scenario's actions use. */
 export function createChordPseudocode(
   settings: ChordSettings,
-  actions: readonly ScenarioAction[] = [],
+  actions: readonly ChordAction[] = [],
 ): readonly PseudocodeProcedure[] {
   const verbs = new Set(actions.map((action) => action.do))
-  const routings = new Set(actions.map((action) => action.routing))
+  const routings = new Set(actions.map((action) => (action.do === 'lookup' ? action.routing : undefined)))
   const { variant, routing, successors, waits, replicas, looksAtItself } = settings
   const shown = new Map<string, PseudocodeProcedure>(LECTURE.map((procedure) => [procedure.name, procedure]))
   const add = (...procedures: readonly PseudocodeProcedure[]) => {

@@ -1,16 +1,15 @@
 import { ENVIRONMENT_ACTION_VERBS } from '../../engine/checker/checkerScript.ts'
 import type { StateSpaceReductionRules } from '../../engine/checker/modelCheckSpec.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { ChordConfig } from './config.ts'
+import type { ChordAction, ChordScenario } from './config.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
 import { chordSettingsOf } from './settings.ts'
 import { emptyChordState } from './state.ts'
 
 /** Returns the model checker's reduction rules for Chord. `maintenanceVerbs` names the maintenance actions. */
 export function createChordModelCheckReduction(
-  scenario: Scenario,
+  scenario: ChordScenario,
   maintenanceVerbs: readonly string[],
-): StateSpaceReductionRules<ChordState, ChordMessage, ChordTimer> {
+): StateSpaceReductionRules<ChordState, ChordMessage, ChordTimer, ChordAction> {
   const hasFingerTimer = chordSettingsOf(scenario).periods?.fixFingers !== undefined
   const areCrashesFinal = !canNodeRestart(scenario)
   // If the user has changed the pseudocode, the search keeps the scenario's maintenance actions. A counterexample can
@@ -39,10 +38,10 @@ function withoutPointers({ successor, keys }: ChordState): ChordState {
 }
 
 /** Whether a crashed node might recover, or join again with the same identifier. */
-function canNodeRestart({ actions, may = [], config }: Scenario): boolean {
-  const isJoin = (action: ScenarioAction) => action.do === 'join' || action.do === 'create'
+function canNodeRestart({ actions, may = [], config }: ChordScenario): boolean {
+  const isJoin = (action: ChordAction) => action.do === 'join' || action.do === 'create'
   if ([...actions, ...may].some((action) => action.do === 'recover') || may.some(isJoin)) return true
-  const { nodes } = config as ChordConfig
+  const { nodes } = config
   const joining = actions.filter(isJoin).map(({ node }) => node)
   if ('count' in nodes) return joining.length > 0
   return new Set<unknown>([...nodes, ...joining]).size < nodes.length + joining.length
@@ -54,15 +53,15 @@ function canNodeRestart({ actions, may = [], config }: Scenario): boolean {
  * the same node must wait for it.
  */
 function isRedundantMaintenance(
-  action: ScenarioAction,
-  { actions, may = [] }: Scenario,
+  action: ChordAction,
+  { actions, may = [] }: ChordScenario,
   maintenanceVerbs: readonly string[],
 ): boolean {
-  const isAlwaysAllowed = ({ do: verb, node }: ScenarioAction) =>
+  const isAlwaysAllowed = ({ do: verb, node }: ChordAction) =>
     typeof node === 'number' &&
     maintenanceVerbs.includes(verb) &&
     may.some((other) => other.do === verb && other.node === 'all')
-  const canWait = ({ do: verb, node }: ScenarioAction) =>
+  const canWait = ({ do: verb, node }: ChordAction) =>
     !ENVIRONMENT_ACTION_VERBS.includes(verb) && (typeof node !== 'number' || node === action.node)
   return isAlwaysAllowed(action) && actions.slice(actions.indexOf(action)).filter(canWait).every(isAlwaysAllowed)
 }

@@ -1,9 +1,9 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { liveDhtNodes } from '../dht/liveNodes.ts'
+import type { ChordAction, ChordScenario } from './config.ts'
 import type { ChordMessage, ChordState, ChordTimer } from './messages.ts'
 import { createChordModelCheckReduction } from './modelCheckReduction.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
@@ -14,21 +14,22 @@ import { successorListOf } from './state.ts'
  * a time.
  */
 export function createChordModelCheckSpec(
-  scenario: Scenario,
+  scenario: ChordScenario,
   property: string | undefined,
   { timeouts, crashes }: ModelCheckBounds,
-): ModelCheckSpec<ChordState, ChordMessage, ChordTimer> {
+): ModelCheckSpec<ChordState, ChordMessage, ChordTimer, ChordAction> {
   // The maintenance procedures that the model checker may run. Successors and predecessors do not depend on fingers, so
   // `fixFingers` is included only when the fingers themselves are checked.
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   if (property !== 'FingersCorrect') verbs.delete('fixFingers')
-  const may = [...verbs].map((verb) => ({ do: verb, node: 'all' }))
+  const may = [...verbs].map((verb): ChordAction => ({ do: verb, node: 'all' }))
+  const canCrash = crashes > 0 || scenario.may?.some((action) => action.do === 'crash')
   return {
     // The request counter can be ignored only if no request times out early. After such a timeout, the late reply is
     // still in flight, and a new request must not reuse its number.
     ...(timeouts === 0 && { canonicalState: withoutRequestCounter }),
     allows,
-    rules: crashes > 0 ? ['The search crashes a node only if every other node keeps a live successor.'] : [],
+    rules: canCrash ? ['The search crashes a node only if every other node keeps a live successor.'] : [],
     may,
     settles: true,
     reduction: createChordModelCheckReduction(scenario, [...verbs]),
@@ -49,9 +50,9 @@ function withoutRequestCounter(n: ChordState): ChordState {
  * Enforces the paper's assumptions: a node may crash only if every other node keeps a live successor, and identifiers
  * are not reused.
  */
-function allows(action: ScenarioAction, world: World<ChordState>): boolean {
+function allows(action: ChordAction, world: World<ChordState>): boolean {
   const isUp = (id: DhtId) => isNodeUp(world, id) && world.state(id)?.successor !== null
-  if (action.do === 'join') return world.status(action.node as DhtId) === undefined
+  if (action.do === 'join') return world.status(action.node) === undefined
   if (action.do !== 'crash') return true
   const others = liveDhtNodes(world).filter((id) => id !== action.node && isUp(id))
   return others.every((id) =>

@@ -2,7 +2,7 @@ import { createCommandInstruction, type KernelInstruction } from '../../engine/k
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { getOrCompute } from '../collections.ts'
 import { SEQUENCE_NUMBER_FIELDS, withDuplicateSuppression } from '../dht/duplicateSuppression.ts'
@@ -16,9 +16,10 @@ import {
 } from '../dht/liveNodes.ts'
 import { buildDhtRunResult, type DhtLookupResult } from '../dht/lookupResults.ts'
 import { createDhtPreconditionChecks } from '../dht/preconditions.ts'
+import type { CrashOrRecoverAllAction } from '../dht/schema.ts'
 import { chordProperties } from './checks/properties.ts'
 import { ChordRingTopology } from './checks/ringTopology.ts'
-import type { ChordAction, ChordConfig } from './config.ts'
+import type { ChordAction, ChordScenario } from './config.ts'
 import { chordFieldLabels } from './fieldLabels.ts'
 import { chordScenarioFormat } from './format.ts'
 import { createInitialChordNodes } from './initialNodes.ts'
@@ -49,9 +50,9 @@ const FINGER_RULES = { beforeKey: 'fingers before the key', atMostKey: 'fingers 
 const MODES = { recursive: 'recursive lookups', iterative: 'iterative lookups' } as const
 
 /** Returns a short description of each Chord parameter that a user can set. */
-function describeChordParameters(scenario: Scenario): Record<string, string> {
+function describeChordParameters(scenario: ChordScenario): Record<string, string> {
   const { bits, variant, routing, mode, successors, replicas, fingerRule, firstFinger } = chordSettingsOf(scenario)
-  const { virtualNodes } = scenario.config as ChordConfig
+  const { virtualNodes } = scenario.config
   return {
     bits: `m = ${bits}`,
     variant: VARIANTS[variant],
@@ -105,7 +106,7 @@ function ringOf(world: RunningWorld<ChordState>): ChordRingTopology {
   return known.ring
 }
 
-export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand> = {
+export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, ChordCommand, ChordScenario> = {
   lab: 'chord',
   format: chordScenarioFormat,
   recordedSteps: 600_000,
@@ -122,8 +123,8 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
       spawn: (_, { do: verb }) => (verb === 'join' || verb === 'create' ? emptyChordState() : undefined),
     }
   },
-  initialNodes: (scenario, workload) => createInitialChordNodes(scenario.config as ChordConfig, workload),
-  instructions: (action, world, scenario) => instructions(action as unknown as ChordAction, world, scenario),
+  initialNodes: (scenario, workload) => createInitialChordNodes(scenario.config, workload),
+  instructions,
   label: formatChordMessageLabel,
   result: (world) =>
     buildDhtRunResult(world, (n) => {
@@ -135,8 +136,7 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
       if (chordSettingsOf(scenario).periods === undefined) return
       for (const node of world.addresses) yield createCommandInstruction(node, { do: 'start' })
     },
-    followUp: (action, world, scenario) =>
-      stabilizeAfterJoin(action as unknown as ChordAction, world, scenario.config as ChordConfig),
+    followUp: (action, world, scenario) => stabilizeAfterJoin(action, world, scenario.config),
     ...createDhtPreconditionChecks<ChordState>((n) => n.successor !== null, 'ring'),
   },
   checking: {
@@ -152,9 +152,9 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
 }
 
 function* instructions(
-  action: ChordAction,
+  action: OwnAction<ChordAction> | CrashOrRecoverAllAction,
   world: World<ChordState>,
-  scenario: Scenario,
+  scenario: ChordScenario,
 ): Generator<KernelInstruction<ChordCommand>> {
   switch (action.do) {
     case 'join':

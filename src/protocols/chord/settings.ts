@@ -1,8 +1,7 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
 import { type ActivePseudocodeMutations, pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
-import type { ChordConfig } from './config.ts'
+import type { ChordConfig, ChordScenario } from './config.ts'
 import type { ChordMaintenanceProcedure } from './messages.ts'
 
 export type ChordVariant = ChordConfig['variant']
@@ -40,8 +39,10 @@ export interface ChordSettings extends Pick<ChordConfig, 'bits' | 'replicas' | '
   readonly code: ActivePseudocodeMutations
 }
 
-export function chordSettingsOf(scenario: Pick<Scenario, 'config' | 'network' | 'without' | 'instead'>): ChordSettings {
-  const config = scenario.config as ChordConfig
+export function chordSettingsOf(
+  scenario: Pick<ChordScenario, 'config' | 'network' | 'without' | 'instead'>,
+): ChordSettings {
+  const config = scenario.config
   const { bits, successors, replicas, variant, routing, mode, maintenance } = config
   return {
     bits,

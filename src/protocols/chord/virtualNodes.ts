@@ -1,12 +1,11 @@
 import { RandomStream } from '../../engine/kernel/random.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { createMap } from '../../engine/text/collections.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { findKeyOwner } from '../dht/identifiers.ts'
 import { liveDhtNodes } from '../dht/liveNodes.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
-import type { ChordConfig } from './config.ts'
+import type { ChordScenario } from './config.ts'
 import { initialRingIdentifiers } from './initialNodes.ts'
 import type { ChordState } from './messages.ts'
 
@@ -18,8 +17,8 @@ import type { ChordState } from './messages.ts'
 export function mapVirtualNodesToMachines({
   config,
   seed,
-}: Pick<Scenario, 'config' | 'seed'>): ReadonlyMap<DhtId, number> {
-  const { nodes, virtualNodes, bits } = config as ChordConfig
+}: Pick<ChordScenario, 'config' | 'seed'>): ReadonlyMap<DhtId, number> {
+  const { nodes, virtualNodes, bits } = config
   if (virtualNodes === 1 || !('count' in nodes)) return new Map()
   if (nodes.placement === 'hash')
     return new Map(

@@ -1,7 +1,6 @@
 import * as v from 'valibot'
 import type { DocumentPath, IsValidAtPath, ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, scenarioSchema, textSchema } from '../../engine/scenario/schema.ts'
 import { isObject, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
@@ -10,6 +9,7 @@ import { actionsAcceptedBySchema, validateNameIsKnown, validateNodesInActionExis
 import { CUSTOM_PROTOCOL_LIMITS } from './runtime/limits.ts'
 import { loadProtocolModule, validateProtocolInvariants } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
+import type { CustomAction, CustomScenario } from './state.ts'
 
 const nodeSchema = textSchema(CUSTOM_PROTOCOL_LIMITS.nodeNameCharacters)
 
@@ -35,7 +35,7 @@ const actionSchema = v.variant('do', [
  * The format of a scenario with a user's protocol. Validation runs the user's module, because the module defines the
  * valid names of nodes, commands and invariants.
  */
-export const customScenarioFormat: ScenarioParsingRules = {
+export const customScenarioFormat: ScenarioParsingRules<CustomScenario> = {
   schema: scenarioSchema('custom', configSchema, actionSchema),
   supportsFifo: true,
   check(document, isValidAt) {
@@ -45,8 +45,8 @@ export const customScenarioFormat: ScenarioParsingRules = {
       // If an invariant throws for the initial states, the page would have no first frame to show.
       validateProtocolInvariants(module)
       return [
-        ...actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(({ action, path }) =>
-          validateAction(module, action, path),
+        ...actionsAcceptedBySchema<CustomAction>(document, isValidAt, ['actions', 'may', 'solution']).flatMap(
+          ({ action, path }) => validateAction(module, action, path),
         ),
         ...validateExpectedInvariants(module, document.expect, isValidAt),
       ]
@@ -57,7 +57,7 @@ export const customScenarioFormat: ScenarioParsingRules = {
   },
 }
 
-function validateAction(module: ProtocolModule, action: ScenarioAction, path: DocumentPath): ValidationError[] {
+function validateAction(module: ProtocolModule, action: CustomAction, path: DocumentPath): ValidationError[] {
   const { nodes, commands } = module
   if (action.do !== 'command') return validateNodesInActionExist(action, path, nodes)
   const command = findByName(commands, action.name)

@@ -1,8 +1,7 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { createArray } from '../../engine/text/collections.ts'
 import { loadProtocolModule } from './runtime/protocolSandbox.ts'
-import type { CustomConfig, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
+import type { CustomAction, CustomMessage, CustomNodeState, CustomScenario, CustomTimer } from './state.ts'
 import { findWarningsAboutInvariantResults } from './verdictWarnings.ts'
 
 const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2, repeats: 1 }
@@ -13,16 +12,16 @@ const DEFAULT_BOUNDS: Partial<ModelCheckBounds> = { timeouts: 2, repeats: 1 }
  */
 const ORDERING_ACTIONS = ['advance', 'deliver', 'delay', 'drop', 'duplicate', 'fire', 'steady']
 
-const isCommand = (action: ScenarioAction): boolean => action.do === 'command'
+const isCommand = (action: CustomAction): boolean => action.do === 'command'
 
 function customModelCheckSpec(
-  scenario: Scenario,
+  scenario: CustomScenario,
   property: string | undefined,
   bounds: ModelCheckBounds,
-): ModelCheckSpec<CustomNodeState, CustomMessage, CustomTimer> {
+): ModelCheckSpec<CustomNodeState, CustomMessage, CustomTimer, CustomAction> {
   const isFifo = scenario.network.fifo === true
   const scripted = scenario.actions.filter(({ at_step, omitted }) => at_step === undefined && !omitted)
-  const module = loadProtocolModule((scenario.config as CustomConfig).source)
+  const module = loadProtocolModule(scenario.config.source)
   const { commands } = module
   // If the scenario lists no commands, the model checker tries all of them. Otherwise nothing would ever happen in a
   // protocol that only reacts to commands, and every invariant would hold.
@@ -31,7 +30,7 @@ function customModelCheckSpec(
   const { repeats = 1 } = bounds
   const times = repeats === 1 ? 'once' : `${repeats} times`
   const offered = triesAllCommands
-    ? commands.flatMap(({ name, nodes }) => nodes.map((node): ScenarioAction => ({ do: 'command', node, name })))
+    ? commands.flatMap(({ name, nodes }) => nodes.map((node): CustomAction => ({ do: 'command', node, name })))
     : scripted.filter(isCommand)
   // The search runs each scripted command once anyway.
   const extraActions = createArray(triesAllCommands ? repeats : repeats - 1, () => offered).flat()
@@ -84,7 +83,7 @@ function customModelCheckSpec(
  * not replay those faults, so it could miss a violation that the scenario shows.
  */
 function warnOfUnsearchedFaults(
-  { actions, network }: Scenario,
+  { actions, network }: CustomScenario,
   { losses, duplicates }: ModelCheckBounds,
   hasEndConditions: boolean,
 ): string[] {

@@ -11,13 +11,20 @@ import { customPropertySuite } from './properties.ts'
 import { createCustomRole } from './role.ts'
 import { loadProtocolModule, loadProtocolSandbox } from './runtime/protocolSandbox.ts'
 import type { ProtocolModule } from './runtime/types.ts'
-import type { CustomCommand, CustomConfig, CustomMessage, CustomNodeState, CustomTimer } from './state.ts'
+import type {
+  CustomCommand,
+  CustomConfig,
+  CustomMessage,
+  CustomNodeState,
+  CustomScenario,
+  CustomTimer,
+} from './state.ts'
 
-type CustomProtocol = LabProtocol<CustomNodeState, CustomMessage, CustomTimer, CustomCommand>
+type CustomProtocol = LabProtocol<CustomNodeState, CustomMessage, CustomTimer, CustomCommand, CustomScenario>
 
-const moduleOf = (config: unknown): ProtocolModule => loadProtocolModule((config as CustomConfig).source)
+const moduleOf = (config: CustomConfig): ProtocolModule => loadProtocolModule(config.source)
 
-function nodesToStart(config: unknown): readonly string[] {
+function nodesToStart(config: CustomConfig): readonly string[] {
   const { nodes, handlers } = moduleOf(config)
   return handlers.onStart === undefined ? [] : nodes
 }
@@ -39,10 +46,8 @@ const customProtocol: CustomProtocol = {
     return nodes.map((node, i) => [node, { ...initialStates[i] }])
   },
   // The engine handles the common actions, such as crash, so the action is always a command.
-  instructions: ({ node, name }) => [
-    createCommandInstruction(node as string, { do: name as string, handler: 'command' }),
-  ],
-  listing: ({ config }) => createCustomCodeListing((config as CustomConfig).source),
+  instructions: ({ node, name }) => [createCommandInstruction(node, { do: name, handler: 'command' })],
+  listing: ({ config }) => createCustomCodeListing(config.source),
   label: formatCustomMessageLabel,
   result: (world) => ({
     nodes: createRecord(world.addresses, (node) => sortedCopyOf(world.state(node) ?? {})),
@@ -54,12 +59,12 @@ const customProtocol: CustomProtocol = {
     // No other event may come between the onStart handlers, because the model checker assumes that they all run first.
     uninterruptedSteps: ({ config }) => nodesToStart(config).length,
     checkPreconditions: ({ do: verb, node }, world) =>
-      verb === 'command' && isNodeCrashed(world, node as string)
+      verb === 'command' && isNodeCrashed(world, node)
         ? [{ path: '', text: `Node ${node} cannot run a command, because it has crashed.` }]
         : [],
   },
   progress: customProtocolRunLimits,
-  display: { editableCode: ({ config }) => (config as CustomConfig).source },
+  display: { editableCode: ({ config }) => config.source },
   checking: customModelCheckSettings,
 }
 

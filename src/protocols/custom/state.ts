@@ -1,3 +1,4 @@
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import type { ProtocolJsonValue, ProtocolNodeState } from './runtime/types.ts'
 
 export interface CustomConfig {
@@ -27,3 +28,6 @@ export interface CustomCommand {
   readonly do: string
   readonly handler: 'onStart' | 'command'
 }
+
+export type CustomAction = LabAction<{ readonly do: 'command'; readonly node: string; readonly name: string }>
+export type CustomScenario = Scenario<CustomConfig, CustomAction>

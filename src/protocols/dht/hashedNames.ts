@@ -1,6 +1,7 @@
 import type { ScenarioWithShorthandExpanded } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import type { DhtId } from './identifiers.ts'
 import {
   hashNameToId,
@@ -115,7 +116,8 @@ export function hashNodeAndKeyNames(document: UnvalidatedScenarioObject): Scenar
   return { document: resolved, errors: named.length === 0 ? [] : validateHashedNames(named, config, bits) }
 }
 
-const isBits = (bits: unknown): bits is number => Number.isInteger(bits) && Number(bits) >= 3 && Number(bits) <= 32
+export const isBits = (bits: unknown): bits is number =>
+  Number.isInteger(bits) && Number(bits) >= 3 && Number(bits) <= 32
 
 /** A node or a key that has a name. */
 export interface NamedIdentifier {
@@ -128,9 +130,7 @@ export interface NamedIdentifier {
 export function listNamedIdentifiers({ config, actions }: Pick<Scenario, 'config' | 'actions'>): NamedIdentifier[] {
   const { bits } = config as { readonly bits: number }
   return (['node', 'key'] as const).flatMap((kind) => {
-    const names = new Set(
-      [config as UnvalidatedScenarioObject, ...actions].flatMap((part) => readSavedNodeOrKeyNames(part, `${kind}s`)),
-    )
+    const names = new Set([config, ...actions].flatMap((part) => readSavedNodeOrKeyNames(fieldsOf(part), `${kind}s`)))
     return Array.from(names, (name) => ({ kind, name, identifier: hashNameToId(name, bits) }))
   })
 }

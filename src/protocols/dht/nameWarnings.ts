@@ -12,8 +12,8 @@ import type { DhtId } from './identifiers.ts'
 import { hashNameToId } from './nameHashing.ts'
 
 /** Warns once about each hashed name that looks like an identifier, at its first use. */
-export function warnAboutNamesResemblingIds(scenario: Scenario): ScenarioLintWarning[] {
-  const notation = scenario.config as IdentifierNotation
+export function warnAboutNamesResemblingIds(scenario: Scenario<IdentifierNotation>): ScenarioLintWarning[] {
+  const notation = scenario.config
   const warnings = new Map<string, ScenarioLintWarning>()
   transformConfigAndActions({ ...scenario }, (part, path) => {
     for (const kind of ['nodes', 'keys'] as const) {

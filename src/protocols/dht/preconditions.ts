@@ -2,7 +2,8 @@ import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { NodeAndKeyNames } from './hashedNames.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
+import { readSavedNodeOrKeyNames } from './hashedNames.ts'
 
 const MAINTENANCE = new Set(['stabilize', 'reconcile', 'update', 'fixFingers', 'checkPredecessor', 'repair'])
 
@@ -14,7 +15,7 @@ const MAINTENANCE = new Set(['stabilize', 'reconcile', 'update', 'fixFingers', '
 export function createDhtPreconditionChecks<S>(isMember: (state: S) => boolean, overlayName: string) {
   /** Returns the reason why the node in one field of a user's action cannot take part in that action. */
   function findObstacle(action: ScenarioAction, field: string, world: World<S>): string | undefined {
-    const id = action[field]
+    const id = fieldsOf(action)[field]
     if (typeof id !== 'number') return undefined
     const isLive = isNodeUp(world, id)
     if (action.do === 'recover') return isLive ? `Node ${id} cannot recover, because it has not crashed.` : undefined
@@ -22,7 +23,7 @@ export function createDhtPreconditionChecks<S>(isMember: (state: S) => boolean, 
     if (!isNew) return isLive ? undefined : `Node ${id} is not running at this step. Choose a live node.`
     // A running node may join again if it is not a member yet, because its first join request may have been lost.
     if (!isLive || !isMember(world.state(id) as S)) return undefined
-    const name = (action.names as NodeAndKeyNames | undefined)?.nodes?.[0]
+    const [name] = readSavedNodeOrKeyNames(fieldsOf(action), 'nodes')
     const subject = name === undefined ? `Node ${id}` : `“${name}” hashes to identifier ${id}. Node ${id}`
     return `${subject} is already in the ${overlayName}. Choose another identifier.`
   }

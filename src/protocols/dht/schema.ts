@@ -15,7 +15,7 @@ import {
   NODE_OR_KEY_NAME_PATTERN,
 } from './nameHashing.ts'
 
-const MAX_ID = 2 ** 32 - 1
+export const MAX_ID = 2 ** 32 - 1
 const idNumber = integerSchema(0, MAX_ID, 'an identifier')
 /**
  * The schema of an identifier in a field that does not accept names. Validation sees only numbers, because strings such
@@ -165,6 +165,6 @@ export const dhtPutActionSchema = defineActionSchema('put', 'Stores a value unde
 
 /** A crash or recover action that applies to all nodes at once. */
 export interface CrashOrRecoverAllAction {
-  readonly do: 'crash' | 'fail' | 'recover'
+  readonly do: 'crash' | 'recover'
   readonly node: 'all'
 }

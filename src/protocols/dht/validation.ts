@@ -100,7 +100,7 @@ interface Members {
 }
 
 const ARRIVALS: readonly unknown[] = ['join', 'create', 'recover']
-const DEPARTURES: readonly unknown[] = ['fail', 'crash', 'leave']
+const DEPARTURES: readonly unknown[] = ['crash', 'leave']
 
 function validateMembership(
   action: UnvalidatedScenarioObject,

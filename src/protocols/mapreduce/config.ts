@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import {
   optionalField,
@@ -252,7 +253,10 @@ const ownActions = [
 export const mapReduceActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
 
 export type MapReduceConfig = v.InferOutput<typeof mapReduceConfigSchema>
-export type MapReduceAction = v.InferOutput<(typeof ownActions)[number]>
+export type MapReduceAction = LabAction<v.InferOutput<(typeof ownActions)[number]>>
+/** An action before validation has added its defaults. */
+export type MapReduceActionInput = LabAction<v.InferInput<(typeof ownActions)[number]>>
+export type MapReduceScenario = Scenario<MapReduceConfig, MapReduceAction>
 export type Partitioner = MapReduceConfig['partitioner']
 
 export type MapReduceWorkerConfig = Readonly<v.InferOutput<typeof worker>>

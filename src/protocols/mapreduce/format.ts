@@ -8,7 +8,6 @@ import {
   type ValidationError,
 } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { latencySchema, scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { maxOverItems, minOverItems, namesOfItems } from '../../engine/text/collections.ts'
@@ -24,6 +23,7 @@ import { isLargeFileWrite, validateLargeFiles, WHY_JOB_CANNOT_READ_LARGE_FILE } 
 import { builtInTextPathsOf } from '../textInput.ts'
 import { plannedJobsOf, userDefinedJobsOf } from './chain/jobs.ts'
 import { validateJobChainLimits } from './chain/limits.ts'
+import type { MapReduceAction, MapReduceScenario } from './config.ts'
 import {
   MAPREDUCE_LIMITS,
   type MapReduceConfig,
@@ -60,13 +60,13 @@ type Fields = Record<string, unknown>
 type Sizes = Pick<MapReduceConfig, 'workers'> & Partial<Pick<MapReduceConfig, 'block_bytes'>>
 
 /** The format of MapReduce scenarios: the schema, and the constraints between fields. */
-export const mapReduceScenarioFormat: ScenarioParsingRules = {
+export const mapReduceScenarioFormat: ScenarioParsingRules<MapReduceScenario> = {
   schema: scenarioSchema('mapreduce', mapReduceConfigSchema, mapReduceActionSchema),
   properties: namesOfItems(mapReduceProperties.properties),
   mutations: mapReduceMutations,
   files: builtInTextPathsOf,
-  async prepare(scenario: Scenario, now) {
-    if (userDefinedJobsOf(scenario.config as MapReduceConfig).length > 0) await loadMapReduceSandbox(now)
+  async prepare(scenario, now) {
+    if (userDefinedJobsOf(scenario.config).length > 0) await loadMapReduceSandbox(now)
   },
   userCode: mapReduceUserCodeRunner,
   check(document, isValid) {
@@ -223,7 +223,7 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
   const workers = namesOfItems(workerConfigsOf(config))
   const nodes = [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE, ...workers]
   let submitted = false
-  return actionsAcceptedBySchema(document, isValid).flatMap(({ action, path }) => {
+  return actionsAcceptedBySchema<MapReduceAction>(document, isValid).flatMap(({ action, path }) => {
     const errors: ValidationError[] = []
     if (action.do === 'submit') {
       if (submitted) errors.push(createExpectedGotError([...path, 'do'], 'at most one submit action', 'submit'))
@@ -240,7 +240,7 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
       )
     }
     const { block_bytes } = config
-    if (action.do === 'append' && block_bytes !== undefined && (action.bytes as number) > block_bytes / 4) {
+    if (action.do === 'append' && block_bytes !== undefined && action.bytes > block_bytes / 4) {
       const atMost = Math.floor(block_bytes / 4)
       errors.push(
         createExpectedGotError(
@@ -250,7 +250,7 @@ function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath
         ),
       )
     }
-    if (action.client !== undefined)
+    if ('client' in action && action.client !== undefined)
       errors.push(
         ...validateNameIsKnown(
           [...path, 'client'],

@@ -55,7 +55,7 @@ const userJob = strictObjectSchema({
     source,
   ),
   parseTextValues: optionalField(
-    'If true, reduce receives a text value such as "3" as a number, and JSON text as a list or an object. If false, text stays text. If omitted, text stays text, and a warning appears if true would give another output.',
+    'If true, reduce receives a text value such as "3" as a number, and JSON text as a list or an object. If false, text stays text. If omitted, text stays text, and a warning appears if map emits text that looks like a number.',
     v.boolean(),
   ),
   reducers: optionalField(

@@ -1,10 +1,9 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { ascendingBy, compareNumbers } from '../../engine/text/collections.ts'
 import { mapRecordValues } from '../collections.ts'
 import { createHdfsStateSpaceReduction } from '../hdfs/model-check/reduction.ts'
 import type { NamenodeState } from '../hdfs/state.ts'
-import type { MapReduceConfig } from './config.ts'
+import type { MapReduceAction, MapReduceScenario } from './config.ts'
 import type { MapReduceMessage, MapReduceTimer } from './messages.ts'
 import { createJobStateSpaceReduction } from './reduction/jobReduction.ts'
 import { type MapReduceSettings, mapReduceSettingsOf } from './settings.ts'
@@ -33,11 +32,11 @@ const LIVENESS_MESSAGES: ReadonlySet<MapReduceMessage['kind']> = new Set(['ping'
  * limits.
  */
 export function mapReduceModelCheckSpec(
-  scenario: Scenario,
+  scenario: MapReduceScenario,
   property: string | undefined,
   bounds: ModelCheckBounds,
-): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer> {
-  const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig)
+): ModelCheckSpec<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceAction> {
+  const settings = mapReduceSettingsOf(scenario.config)
   return {
     // Users' operations matter only in scenarios without a job.
     ignoresOperations: !settings.isHdfsOnly,

@@ -1,16 +1,18 @@
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { findLeasedFile } from '../hdfs/namenode/writeLeases.ts'
 import { errorIfTooManyBlocksForBrowser, isLargeFileWrite } from '../hdfs/validateLargeFiles.ts'
 import { mapReduceClusterOf } from './cluster.ts'
-import type { MapReduceConfig } from './config.ts'
+import type { MapReduceActionInput, MapReduceConfig } from './config.ts'
 import type { MapReduceOperation } from './messages.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from './state.ts'
 
 /** Returns the reasons why a user action is not possible in the current state of the cluster. */
-export function mapReducePreconditionErrors(action: ScenarioAction, world: World<MapReduceState>): ValidationError[] {
+export function mapReducePreconditionErrors(
+  action: MapReduceActionInput,
+  world: World<MapReduceState>,
+): ValidationError[] {
   const errorWith = (text: string): ValidationError[] => [{ path: '', text }]
   if (action.do === 'submit' || action.do === 'resubmit') {
     if (!isNodeUp(world, MAPREDUCE_CLIENT)) return errorWith('The client is down.')
@@ -26,7 +28,8 @@ export function mapReducePreconditionErrors(action: ScenarioAction, world: World
     return isNodeUp(world, NAMENODE) ? [] : errorWith('The namenode is down.')
   }
   if (action.do === 'read' || action.do === 'write' || action.do === 'delete' || action.do === 'append') {
-    const { client = MAPREDUCE_CLIENT, file = '' } = action as { client?: string; file?: string }
+    // An action from a form or a menu may not have the schema's defaults yet.
+    const { client = MAPREDUCE_CLIENT, file } = action
     if (!isNodeUp(world, client)) return errorWith(`${client === MAPREDUCE_CLIENT ? 'The client' : client} is down.`)
     const { namenode } = mapReduceClusterOf(world)
     const fileExists = Object.hasOwn(namenode.files, file) || findLeasedFile(namenode, file) !== undefined

@@ -12,6 +12,7 @@ import {
 import { decodeUtf8 } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { addToCount, withoutItem } from '../../engine/text/collections.ts'
+import type { RunWarning } from '../../libraryTypes.ts'
 import { getOrCompute, sumOfField, sumOverItems } from '../collections.ts'
 import {
   checkAppendedAtLeastOnce,
@@ -23,7 +24,7 @@ import {
   type UnderReplicatedBlockFinder,
 } from '../hdfs/checks/invariants.ts'
 import type { BlockInfo } from '../hdfs/state.ts'
-import type { JobWithInput } from './chain/directRun.ts'
+import type { JobWithInput, MapOutputObserver } from './chain/directRun.ts'
 import { computeInputOfLastChainedJob, runMapOnUnsplitFiles } from './chain/directRun.ts'
 import { blocksOfOutputFile, type MapReduceCluster, mapReduceClusterOf, readHdfsFileContent } from './cluster.ts'
 import { countOccurrencesOfEachPair, findUnexpectedPairs, type PairOccurrenceCounts } from './data/compareOutput.ts'
@@ -42,8 +43,8 @@ import {
   type UserJobFunctions,
   type ValueOfPair,
 } from './state.ts'
+import { findNumericTextWarning } from './user-functions/numericText.ts'
 import { catchUserFunctionError, UserFunctionError } from './user-functions/sandbox.ts'
-import { callsGlobalEmit } from './user-functions/sourceChecks.ts'
 
 /** The expected result of a job, computed sequentially without tasks. */
 interface SequentialResult {
@@ -61,6 +62,7 @@ interface SequentialResult {
   readonly hasNoTotal?: boolean
   /** True if a user's function failed in the sequential run, so there is no expected output. */
   readonly hasFailed?: boolean
+  readonly warning?: RunWarning
 }
 
 const FAILED_RUN: SequentialResult = { counts: new Map(), lineCount: 0, sum: 0, hasFailed: true }
@@ -75,33 +77,45 @@ export function sequentialJobResult(
   client: Pick<MapReduceClientState, 'input' | 'map' | 'own' | 'chain'>,
 ): SequentialResult {
   return getOrCompute(sequentialResults, client.input, () => {
-    const job = computeInputOfLastChainedJob(client)
-    if (job === undefined) return FAILED_RUN
-    return job.own === undefined ? countWords(job) : runSequentially(job.own, job)
+    let warning: RunWarning | undefined
+    const onMapOutput: MapOutputObserver = (functions, output, job = client.chain?.jobs.length) => {
+      warning ??= findNumericTextWarning(functions, output, job)
+    }
+    const job = computeInputOfLastChainedJob(client, onMapOutput)
+    if (job === undefined) return { ...FAILED_RUN, warning }
+    const result = job.own === undefined ? countWords(job) : runSequentially(job.own, job, onMapOutput)
+    return { ...result, warning }
   })
 }
 
-function runSequentially(own: UserJobFunctions, { input, map }: JobWithInput): SequentialResult {
+/** Lists the probable mistakes in the user's functions. They come from the sequential run, which the invariants need anyway. */
+export function listJobWarnings(client: MapReduceClientState): RunWarning[] {
+  const warning = client.own && sequentialJobResult(client).warning
+  return warning ? [warning] : []
+}
+
+function runSequentially(
+  own: UserJobFunctions,
+  { input, map }: JobWithInput,
+  onMapOutput: MapOutputObserver,
+): SequentialResult {
   const shape = { map, own, combiner: false, partitioner: 'hash', reducers: 1 } as const
   const done = catchUserFunctionError(() => {
     const pieces = runMapOnUnsplitFiles(input, shape).flat()
+    onMapOutput(own, pieces)
     return executeReduceTask(pieces, pieces.length, own)
   })
   if (done instanceof UserFunctionError) return FAILED_RUN
   // An output file is plain text, so the string "3" is read back as the number 3. Format and parse the expected pairs
   // too, so that both sides are converted in the same way.
   const pairs = parsePairs(formatOutputFile(done.output))
-  // If no output value is a number, the check of the total normally does not apply. But earlier releases reported it as
-  // passed. Jobs that those releases could run (without emit(), partition() or compare()) must keep that result.
-  const isReleasedForm =
-    own.partition === undefined && own.compare === undefined && ![own.map, own.reduce].some(callsGlobalEmit)
   return {
     counts: new Map(pairs.map(([key, value]) => [decodeUtf8(key), value])),
     lines: countOccurrencesOfEachPair(pairs),
     lineCount: pairs.length,
     groupCount: done.groups.length,
     sum: sumOf(pairs),
-    hasNoTotal: !isReleasedForm && pairs.every(([, value]) => typeof value !== 'number'),
+    hasNoTotal: pairs.every(([, value]) => typeof value !== 'number'),
   }
 }
 

@@ -7,7 +7,6 @@ import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { isViolation } from '../../engine/run/violations.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { sumOverItems } from '../collections.ts'
 import { checkAppendedAtLeastOnce, findFilesReadIncorrectly } from '../hdfs/checks/invariants.ts'
@@ -22,7 +21,8 @@ import { errorIfTooManyBlocksForBrowser } from '../hdfs/validateLargeFiles.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
 import { createJobChainMasterRole, createJobChainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
-import { type MapReduceAction, type MapReduceConfig, workerConfigsOf } from './config.ts'
+import type { MapReduceScenario } from './config.ts'
+import { type MapReduceAction, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceScenarioFormat } from './format.ts'
@@ -61,8 +61,8 @@ const PARTITIONERS = {
 } as const
 
 /** Returns a short description of each job parameter that a user can set. */
-function describeMapReduceParameters({ config, files }: Scenario): Record<string, string> {
-  const job = config as MapReduceConfig
+function describeMapReduceParameters({ config, files }: MapReduceScenario): Record<string, string> {
+  const job = config
   const bytes = job.split_bytes ?? job.block_bytes
   const slots = workerConfigsOf(job).map((worker) => worker.slots)
   const mappers = sumOverItems(jobInputFiles(job, files), ({ data }) => countInputSplits(data.length, bytes))
@@ -87,7 +87,13 @@ function describeMapReduceParameters({ config, files }: Scenario): Record<string
   }
 }
 
-export type MapReduceProtocol = LabProtocol<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
+export type MapReduceProtocol = LabProtocol<
+  MapReduceState,
+  MapReduceMessage,
+  MapReduceTimer,
+  MapReduceCommand,
+  MapReduceScenario
+>
 
 const userInstruction = (user: string | undefined, command: HdfsUserCommand): KernelInstruction<MapReduceCommand> =>
   createCommandInstruction(user ?? MAPREDUCE_CLIENT, command)
@@ -101,11 +107,10 @@ type AnyRole = MapReduceRole<MapReduceState>
 export const mapReduceProtocol: MapReduceProtocol = {
   lab: 'mapreduce',
   format: mapReduceScenarioFormat,
-  describeTooLargeForPage: ({ actions, config }) =>
-    errorIfTooManyBlocksForBrowser(actions, (config as MapReduceConfig).block_bytes),
+  describeTooLargeForPage: ({ actions, config }) => errorIfTooManyBlocksForBrowser(actions, config.block_bytes),
   suite: mapReduceProperties,
   listing: ({ config }) => {
-    const { input, job } = config as MapReduceConfig
+    const { input, job } = config
     if (input === undefined) return HDFS_PSEUDOCODE
     const hasReducers = prerecordedJobsOf({ job }).map(({ reduces }) => reduces.length > 0)
     if (hasReducers.includes(false))
@@ -114,7 +119,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
     return job === 'wordcount' ? MAPREDUCE_PSEUDOCODE : USER_JOB_PSEUDOCODE
   },
   behavior: (scenario) => {
-    const [config, code] = [scenario.config as MapReduceConfig, pseudocodeMutationsOf(scenario)]
+    const [config, code] = [scenario.config, pseudocodeMutationsOf(scenario)]
     const settings = mapReduceSettingsOf(config, code)
     const jobs = settings.chain && settingsOfEachJob(config, code)
     // The casts are safe because `mapReduceInitialNodes` gives each node the state type of its role.
@@ -136,25 +141,24 @@ export const mapReduceProtocol: MapReduceProtocol = {
         message.isBack !== true,
     }
   },
-  initialNodes: (scenario) => mapReduceInitialNodes(scenario.config as MapReduceConfig, scenario.files),
+  initialNodes: (scenario) => mapReduceInitialNodes(scenario.config, scenario.files),
   instructions: (action) => {
-    const own = action as unknown as MapReduceAction
-    switch (own.do) {
+    switch (action.do) {
       case 'submit':
       case 'resubmit':
-        return [createCommandInstruction(MAPREDUCE_CLIENT, { do: own.do })]
+        return [createCommandInstruction(MAPREDUCE_CLIENT, { do: action.do })]
       case 'slow':
-        return [createCommandInstruction(own.node, { do: 'slow', factor: own.factor })]
+        return [createCommandInstruction(action.node, { do: 'slow', factor: action.factor })]
       case 'read': {
         // A user action comes directly from the UI, so fields with defaults may be missing.
-        const { file, offset, length } = own
-        return [userInstruction(own.client, { do: 'read', file, offset: offset ?? 0, length })]
+        const { file, offset, length } = action
+        return [userInstruction(action.client, { do: 'read', file, offset: offset ?? 0, length })]
       }
       case 'write':
       case 'append':
-        return [userInstruction(own.client, { do: own.do, file: own.file, bytes: own.bytes })]
+        return [userInstruction(action.client, { do: action.do, file: action.file, bytes: action.bytes })]
       case 'delete':
-        return [userInstruction(own.client, { do: 'delete', file: own.file })]
+        return [userInstruction(action.client, { do: 'delete', file: action.file })]
 
       case 'rebalance':
         return [createCommandInstruction(NAMENODE, { do: 'rebalance' })]
@@ -167,7 +171,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
     // With a job, datanodes send heartbeats in response to the master's pings. Without a job, they must start their own
     // timers.
     startupInstructions: ({ config }) => {
-      const { input, workers } = config as MapReduceConfig
+      const { input, workers } = config
       if (input !== undefined) return []
       return workerConfigsOf({ workers }).map(({ name }) => createCommandInstruction(name, { do: 'beat' }))
     },
@@ -192,7 +196,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
  * Skips a submit or resubmit action that the client cannot perform. An HDFS request is never skipped, even if it will
  * be refused, because the run's result lists its outcome. See `Protocol.script.skipsAction`.
  */
-function mapReduceSkipsAction(action: ScenarioAction, world: World<MapReduceState>): true | undefined {
+function mapReduceSkipsAction(action: MapReduceAction, world: World<MapReduceState>): true | undefined {
   const isSubmission = action.do === 'submit' || action.do === 'resubmit'
   return isSubmission && mapReducePreconditionErrors(action, world).length > 0 ? true : undefined
 }

@@ -10,6 +10,7 @@ import { decodePairValue } from './data/byteStrings.ts'
 import { keyAsText } from './data/keys.ts'
 import { findReportOfReduceTask, parseOutputFile } from './data/outputFile.ts'
 import { parseKeysWithValues } from './data/pairs.ts'
+import { listJobWarnings } from './properties.ts'
 import { splitOutputIntoKeyValuePairs } from './recorded/replay.ts'
 import {
   formatAttemptId,
@@ -40,6 +41,7 @@ export function mapReduceResult(world: World<MapReduceState>): Record<string, un
   return {
     status,
     why: failure ? formatJobFailure(failure) : mismatch ? `${mismatch.change}. ${mismatch.reason}` : null,
+    warnings: listJobWarnings(cluster.client),
     output: readJobOutput(world),
     grouped: job === null ? {} : grouped(job, cluster),
     counters: hadoopJobCounters(job),

@@ -1,5 +1,4 @@
 import type { ModelCheckBounds, ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { compareNumbers, minOverItems } from '../../engine/text/collections.ts'
 import { mapRecordValues } from '../collections.ts'
 import { mesosProperties } from './invariants/properties.ts'
@@ -12,7 +11,7 @@ import {
   stateKeyIgnoringRoundCounters,
 } from './model-check/stateKeys.ts'
 import { doAllNodesAgreeWithMaster, isOneMasterScenarioWithoutFaults } from './model-check/steadyCluster.ts'
-import type { MesosConfig } from './scenario/config.ts'
+import type { MesosAction, MesosScenario } from './scenario/config.ts'
 import {
   type AgentState,
   type FrameworkState,
@@ -42,10 +41,10 @@ const ALLOCATION_LEAD_ASSUMPTION = `and that a framework’s lead in offers rece
 const ALLOCATION_LEAD_RULE = `If two shares are equal, the framework that has had fewer offers goes first. The search does not distinguish a lead of ${MAX_ALLOCATION_LEAD_IN_STATE_KEY} offered agents from a larger lead.`
 
 export function mesosModelCheckSpec(
-  scenario: Scenario,
+  scenario: MesosScenario,
   property: string | undefined,
   { losses, duplicates, crashes, timeouts }: ModelCheckBounds,
-): ModelCheckSpec<MesosNodeState, MesosMessage, MesosTimer> {
+): ModelCheckSpec<MesosNodeState, MesosMessage, MesosTimer, MesosAction> {
   // After an early timeout, a node sends a message again, which has the same effect as a duplicate.
   const isReliable = losses + duplicates + timeouts === 0
   // A waiting task may need many allocation rounds before it runs. To check a liveness property, the search must
@@ -93,15 +92,15 @@ const isLiveness = (property: string | undefined): boolean =>
  * Whether the scenario has finitely many states once `stateKeyIgnoringRoundCounters` has removed the growing counters. This
  * holds only for the Mesos architecture with a single role.
  */
-function hasFinitelyManyKeys({ config }: Scenario): boolean {
-  const { scheduler, frameworks } = config as MesosConfig
+function hasFinitelyManyKeys({ config }: MesosScenario): boolean {
+  const { scheduler, frameworks } = config
   return scheduler === 'mesos' && new Set(frameworks.map(({ role }) => role)).size <= 1
 }
 
 /** Counts the frameworks that exist from the start or that an action adds. */
-function countFrameworks({ config, actions, may = [] }: Scenario): number {
+function countFrameworks({ config, actions, may = [] }: MesosScenario): number {
   const added = [...actions, ...may].filter((action) => action.do === 'addFramework')
-  return (config as MesosConfig).frameworks.length + added.length
+  return config.frameworks.length + added.length
 }
 
 /** Returns whether a message only confirms an expected result, so its delivery time does not matter. */

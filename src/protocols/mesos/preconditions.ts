@@ -1,6 +1,5 @@
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import { isMesosLeaderUp } from './leader.ts'
 import {
@@ -22,12 +21,11 @@ const preconditionError = (text: string): ValidationError[] => [{ path: '', text
 const errorUnless = (condition: boolean, text: string) => (condition ? [] : preconditionError(text))
 
 /** Returns the reasons why a user action cannot be performed in the current state of the cluster. */
-export function checkMesosPreconditions(action: ScenarioAction, world: MesosWorld): ValidationError[] {
+export function checkMesosPreconditions(action: MesosAction, world: MesosWorld): ValidationError[] {
   const status = world.status(String(action.node))
   if (action.do === 'recover')
     return errorUnless(status === 'crashed', `${action.node} cannot recover, because it has not crashed.`)
-  if (action.do === 'crash' || action.do === 'fail')
-    return errorUnless(status === 'up', `${action.node} is not running at this step.`)
+  if (action.do === 'crash') return errorUnless(status === 'up', `${action.node} is not running at this step.`)
   const mesosAction = parseMesosAction(action)
   return mesosAction === undefined ? [] : checkMesosAction(mesosAction, world)
 }

@@ -1,9 +1,10 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
+import { isCommonAction } from '../../engine/run/commonActions.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { descendingBy, distinctItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { mesosAgentRole } from './agentRole.ts'
@@ -29,7 +30,7 @@ import { checkMesosPreconditions, type MesosFrameworkAction } from './preconditi
 import { mesosHasPendingWork } from './progress.ts'
 import { formatResourcesInWords, sumOfferedResourcesByAgent } from './resources.ts'
 import { buildMesosResult } from './result.ts'
-import type { MesosAction, MesosConfig } from './scenario/config.ts'
+import type { MesosAction, MesosConfig, MesosScenario } from './scenario/config.ts'
 import { mesosScenarioFormat } from './scenario/format.ts'
 import { createMesosNodes } from './scenario/initialNodes.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
@@ -53,8 +54,8 @@ const POLICIES = {
 } as const
 
 /** Returns a short description of each cluster setting that the user can change. */
-function describeMesosParameters({ config }: Scenario): Record<string, string> {
-  const { agents, frameworks, allocator, registration, allocation_interval_s, quota = [] } = config as MesosConfig
+function describeMesosParameters({ config }: MesosScenario): Record<string, string> {
+  const { agents, frameworks, allocator, registration, allocation_interval_s, quota = [] } = config
   return {
     agents: formatCount(toAgentSpecs(agents).length, 'agent'),
     resources: `agents with ${distinctItems(toAgentSpecs(agents).map(formatResourcesInWords)).join(' or ')}`,
@@ -72,7 +73,7 @@ function describeMesosParameters({ config }: Scenario): Record<string, string> {
   }
 }
 
-export type MesosProtocol = LabProtocol<MesosNodeState, MesosMessage, MesosTimer, MesosCommand>
+export type MesosProtocol = LabProtocol<MesosNodeState, MesosMessage, MesosTimer, MesosCommand, MesosScenario>
 
 const MAX_DELAY_us = secondsToMicroseconds(60)
 
@@ -82,7 +83,7 @@ type MesosInstruction = KernelInstruction<MesosCommand>
  * Returns one set of handlers for all nodes. It passes each event to the master, agent or framework code, depending on
  * `state.role`. The node's address would not tell which, because agents and frameworks can have any name.
  */
-function createDispatchingRole(scenario: Scenario): MesosRole<MesosNodeState> {
+function createDispatchingRole(scenario: MesosScenario): MesosRole<MesosNodeState> {
   const flags = mesosMutationFlagsOf(pseudocodeMutationsOf(scenario))
   const roles = {
     master: createMesosMasterRole(flags),
@@ -102,7 +103,7 @@ export const mesosProtocol: MesosProtocol = {
   lab: 'mesos',
   format: mesosScenarioFormat,
   suite: mesosProperties,
-  listing: (scenario) => getMesosPseudocode(scenario.config as MesosConfig),
+  listing: (scenario) => getMesosPseudocode(scenario.config),
   behavior: (scenario) => {
     const node = createDispatchingRole(scenario)
     return {
@@ -116,7 +117,7 @@ export const mesosProtocol: MesosProtocol = {
   initialNodes: createMesosNodes,
   instructions: (action, world, { config }) => {
     const mesosAction = parseMesosAction(action)
-    return mesosAction === undefined ? [] : instructions(mesosAction, world, config as MesosConfig)
+    return mesosAction === undefined || isCommonAction(mesosAction) ? [] : instructions(mesosAction, world, config)
   },
   label: (message) => formatMesosMessage(message),
   result: buildMesosResult,
@@ -145,7 +146,7 @@ function spawn(_: unknown, given: MesosCommand): MesosNodeState | undefined {
   return given.framework && createFrameworkState(given.framework)
 }
 
-function instructions(action: MesosAction, world: MesosWorld, config: MesosConfig): MesosInstruction[] {
+function instructions(action: OwnAction<MesosAction>, world: MesosWorld, config: MesosConfig): MesosInstruction[] {
   const toLeader = (command: MesosCommand) => [createCommandInstruction(mesosLeaderOf(world), command)]
   switch (action.do) {
     case 'addAgent': {
@@ -228,7 +229,7 @@ function frameworkInstructions(action: MesosFrameworkAction, world: MesosWorld):
  * Returns true if a scenario's action has nothing to act on and must be skipped. This applies to an `accept` or
  * `decline` when no offer is open, and to the removal of a node that is not registered.
  */
-function shouldSkipMesosAction(action: ScenarioAction, world: MesosWorld): true | undefined {
+function shouldSkipMesosAction(action: MesosAction, world: MesosWorld): true | undefined {
   const mesosAction = parseMesosAction(action)
   return mesosAction === undefined || hasTarget(mesosAction, world) ? undefined : true
 }

@@ -1,9 +1,9 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import {
   addNamesFieldToActionSchemas,
-  type CrashOrRecoverAllAction,
   crashRandomNodesActionSchema,
   defineDhtJoinActionSchema,
   dhtGetActionSchema,
@@ -104,4 +104,7 @@ export const overlayActionSchema = v.variant(
 )
 
 export type OverlayConfig = v.InferOutput<typeof overlayConfigSchema>
-export type OverlayAction = v.InferOutput<(typeof ownActions)[number]> | CrashOrRecoverAllAction
+export type OverlayAction = LabAction<v.InferOutput<(typeof ownActions)[number]>, number | 'all'>
+/** An action before validation has added its defaults. */
+export type OverlayActionInput = LabAction<v.InferInput<(typeof ownActions)[number]>, number | 'all'>
+export type OverlayScenario = Scenario<OverlayConfig, OverlayAction>

@@ -8,6 +8,7 @@ import { warnAboutNamesResemblingIds } from '../dht/nameWarnings.ts'
 import { convertIdentifiersToNumbers } from '../dht/resolveIdentifiers.ts'
 import { validateDhtActions, validateDhtKeys, validateDhtNodes } from '../dht/validation.ts'
 import { validateAtMost } from '../formatChecks.ts'
+import type { OverlayScenario } from './config.ts'
 import {
   MAX_JOINS_SIMULATED_BEFORE_RUN,
   type OverlayConfig,
@@ -26,7 +27,7 @@ const MAX_OVERLAY_NODES = 4096
 const MAX_KEYS = 1000
 
 /** The scenario format of the overlays lab: the schema and the checks that involve several fields. */
-export const overlayScenarioFormat: ScenarioParsingRules = {
+export const overlayScenarioFormat: ScenarioParsingRules<OverlayScenario> = {
   schema: scenarioSchema('overlays', overlayConfigSchema, overlayActionSchema),
   resolve: convertIdentifiersToNumbers,
   warnings: warnAboutNamesResemblingIds,

@@ -1,13 +1,13 @@
 import { Kernel } from '../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../engine/kernel/random.ts'
 import { DEFAULT_NETWORK } from '../../engine/network/network.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { createArray } from '../../engine/text/collections.ts'
 import { pickDistinctRandomIntegers, runGeneratorToCompletion } from '../dht/distinctIntegers.ts'
 import { type DhtId, sortIdsAscending } from '../dht/identifiers.ts'
 import { buildInitialDhtKeysPausably } from '../dht/initialKeys.ts'
 import { generateHashedMachineIds } from '../dht/nameHashing.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
+import type { OverlayScenario } from './config.ts'
 import { MAX_JOINS_SIMULATED_BEFORE_RUN, type OverlayConfig } from './config.ts'
 import { GlobalViewOfOverlay } from './globalView.ts'
 import type { OverlayCommand, OverlayMessage } from './messages.ts'
@@ -69,12 +69,12 @@ let cachedOverlay: { readonly name: string; readonly kernel: OverlayKernel } | u
  * disables pseudocode lines for the run itself.
  */
 export function* createInitialOverlayNodes(
-  scenario: Scenario,
+  scenario: OverlayScenario,
   workload: RandomStream,
 ): Generator<readonly [DhtId, OverlayNodeState]> {
   const cacheKey = JSON.stringify([scenario.config, scenario.seed])
   if (cachedOverlay?.name !== cacheKey)
-    cachedOverlay = { name: cacheKey, kernel: buildOverlay(scenario.config as OverlayConfig, scenario.seed, workload) }
+    cachedOverlay = { name: cacheKey, kernel: buildOverlay(scenario.config, scenario.seed, workload) }
   const { kernel } = cachedOverlay
   const rules = getOverlaySettings(scenario)
   for (const id of sortIdsAscending(kernel.addresses as DhtId[])) {

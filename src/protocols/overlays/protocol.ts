@@ -3,7 +3,7 @@ import type { World } from '../../engine/kernel/world.ts'
 import { isNodeCrashed, isNodeUp } from '../../engine/kernel/world.ts'
 import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol, PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { mapRecordValues } from '../collections.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
@@ -14,8 +14,9 @@ import { instructionsForCommonDhtAction, instructionsToStartDhtNode, nodesTarget
 import { buildDhtRunResult } from '../dht/lookupResults.ts'
 import type { DhtRequestTimeout } from '../dht/pendingRequests.ts'
 import { createDhtPreconditionChecks } from '../dht/preconditions.ts'
+import type { CrashOrRecoverAllAction } from '../dht/schema.ts'
 import { checkOverlayLookupResult } from './checkAnswer.ts'
-import type { OverlayAction, OverlayConfig } from './config.ts'
+import type { OverlayAction, OverlayScenario } from './config.ts'
 import { OVERLAY_FIELD_LABELS } from './fieldLabels.ts'
 import { overlayScenarioFormat } from './format.ts'
 import type { KademliaNodeState } from './kademlia/buckets.ts'
@@ -37,10 +38,16 @@ const OVERLAY_RECEIVE_PROCEDURE: PseudocodeProcedure = definePseudocodeProcedure
  * Whether the network duplicates messages at random. Only then are sequence numbers needed: a query could be duplicated
  * at every hop, and its copies would multiply. A user's "duplicate" action makes only one copy.
  */
-const hasNetworkDuplication = ({ network }: Scenario): boolean => network.duplication > 0
+const hasNetworkDuplication = ({ network }: OverlayScenario): boolean => network.duplication > 0
 
 /** The protocol definition for CAN, Pastry, Tapestry and Kademlia. `config.overlay` selects which one runs. */
-export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtRequestTimeout, OverlayCommand> = {
+export const overlayProtocol: LabProtocol<
+  OverlayNodeState,
+  OverlayMessage,
+  DhtRequestTimeout,
+  OverlayCommand,
+  OverlayScenario
+> = {
   lab: 'overlays',
   format: overlayScenarioFormat,
   suite: overlayProperties,
@@ -56,7 +63,7 @@ export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtR
     return { ...behavior, role: (address) => withDuplicateSuppression(behavior.role(address), () => true) }
   },
   initialNodes: createInitialOverlayNodes,
-  instructions: (action, world) => instructions(action as unknown as OverlayAction, world),
+  instructions,
   label: formatOverlayMessage,
   result: (world) => buildDhtRunResult(world, describeNode),
   script: createDhtPreconditionChecks<OverlayNodeState>((n) => n.isMember, 'overlay'),
@@ -71,7 +78,7 @@ export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtR
     parameters(scenario) {
       const rules = getOverlaySettings(scenario)
       const overlay = OVERLAYS_BY_NAME[rules.overlay]
-      const { nodes } = scenario.config as OverlayConfig
+      const { nodes } = scenario.config
       const count = Array.isArray(nodes) ? nodes.length : nodes.count
       return {
         overlay: overlay.title,
@@ -85,7 +92,7 @@ export const overlayProtocol: LabProtocol<OverlayNodeState, OverlayMessage, DhtR
 }
 
 function* instructions(
-  action: OverlayAction,
+  action: OwnAction<OverlayAction> | CrashOrRecoverAllAction,
   world: World<OverlayNodeState>,
 ): Generator<KernelInstruction<OverlayCommand>> {
   switch (action.do) {

@@ -1,7 +1,6 @@
 import type { Microseconds } from '../../engine/kernel/time.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
-import type { OverlayConfig } from './config.ts'
+import type { OverlayConfig, OverlayScenario } from './config.ts'
 
 /** The settings that all nodes of an overlay share. */
 export interface OverlaySettings
@@ -15,8 +14,8 @@ export function getOverlaySettings({
   config,
   network,
   without = [],
-}: Pick<Scenario, 'config' | 'network' | 'without'>): OverlaySettings {
-  const { overlay, bits, dimensions, digitBits, leaves, backups, k, alpha } = config as OverlayConfig
+}: Pick<OverlayScenario, 'config' | 'network' | 'without'>): OverlaySettings {
+  const { overlay, bits, dimensions, digitBits, leaves, backups, k, alpha } = config
   const timeout_us = dhtRequestTimeoutFor(network.latency_ms)
   return Object.freeze({ overlay, bits, dimensions, digitBits, leaves, backups, k, alpha, timeout_us, without })
 }

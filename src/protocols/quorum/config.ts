@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import {
   commonActionSchemas,
   defineActionSchema,
@@ -237,4 +238,11 @@ const ownActions = [
 export const quorumActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(address)])
 
 export type QuorumConfig = v.InferOutput<typeof quorumConfigSchema>
-export type QuorumAction = v.InferOutput<(typeof ownActions)[number]>
+export type QuorumAction = LabAction<v.InferOutput<(typeof ownActions)[number]>>
+/** An action before validation has added its defaults. */
+export type QuorumActionInput = LabAction<v.InferInput<(typeof ownActions)[number]>>
+export type QuorumScenario = Scenario<QuorumConfig, QuorumAction>
+export type QuorumRequestAction = Extract<QuorumAction, { do: 'put' | 'get' }>
+
+export const isQuorumRequestAction = (action: QuorumAction): action is QuorumRequestAction =>
+  action.do === 'put' || action.do === 'get'

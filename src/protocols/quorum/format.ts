@@ -7,10 +7,10 @@ import {
   type ValidationError,
 } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import { validateAtMost, validateNameIsKnown, validateUnique } from '../formatChecks.ts'
+import type { QuorumAction, QuorumScenario } from './config.ts'
 import { QUORUM_LIMITS, type QuorumConfig, quorumActionSchema, quorumConfigSchema } from './config.ts'
 import { quorumProperties } from './invariants/properties.ts'
 import { validateQuorumActions } from './validation/validateActions.ts'
@@ -33,7 +33,7 @@ const quorumMutations: readonly MutablePseudocodeLine[] = [
 const DEFAULTS = { placement: {}, scheme: 'quorum', ackAfter: 0, merkleDepth: 3, versions: 'timestamp' } as const
 
 /** The scenario format of the quorum lab: the schema and the checks that involve several fields. */
-export const quorumScenarioFormat: ScenarioParsingRules = {
+export const quorumScenarioFormat: ScenarioParsingRules<QuorumScenario> = {
   schema: scenarioSchema('quorum', quorumConfigSchema, quorumActionSchema),
   properties: namesOfItems(quorumProperties.properties),
   mutations: quorumMutations,
@@ -44,7 +44,7 @@ export const quorumScenarioFormat: ScenarioParsingRules = {
     const config = { ...DEFAULTS, ...given } as QuorumConfig
     const errors = validateConfig(config, isValidAt)
     if (!Array.isArray(document.actions)) return errors
-    const actions = document.actions as readonly ScenarioAction[]
+    const actions = document.actions as readonly QuorumAction[]
     // The placement of keys can be computed only if the whole configuration is valid.
     const isConfigValid = errors.length === 0 && isValidAt(['config'])
     return [
@@ -122,7 +122,7 @@ function validatePlacement({ nodes, n, placement }: QuorumConfig, isValidAt: IsV
  * replicas, so the number of steps grows with operations × N.
  */
 function validateWorkload(
-  actions: readonly ScenarioAction[],
+  actions: readonly QuorumAction[],
   config: QuorumConfig,
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
@@ -159,7 +159,7 @@ function validateWorkload(
 }
 
 /** Returns the largest number of puts to a single key. */
-function getMaxPutsPerKey(actions: readonly ScenarioAction[]): number {
+function getMaxPutsPerKey(actions: readonly QuorumAction[]): number {
   const puts = actions.filter((action) => action.do === 'put')
   return Math.max(0, ...Array.from(groupItemsBy(puts, ({ key }) => key).values(), ({ length }) => length))
 }

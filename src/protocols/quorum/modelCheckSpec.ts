@@ -1,8 +1,7 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
 import type { OperationId } from '../../engine/kernel/role.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { findById } from '../../engine/text/collections.ts'
-import type { QuorumConfig } from './config.ts'
+import type { QuorumAction, QuorumScenario } from './config.ts'
 import type {
   QuorumClientState,
   QuorumGetResult,
@@ -18,14 +17,14 @@ import { findQuorumScenarioTraits, type QuorumScenarioTraits } from './reduction
 import { includesAllVersions } from './versions.ts'
 import { firstRepliesFormingQuorum, sortRepliesBySender } from './votes.ts'
 
-type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer>
+type QuorumModelCheckSpec = ModelCheckSpec<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumAction>
 
 /**
  * Returns the model checker's settings. They consist of the basic settings, which every search uses, and of extra
  * state-space reductions, which the command `check --plain` turns off.
  */
 export function createQuorumModelCheckSpec(
-  scenario: Scenario,
+  scenario: QuorumScenario,
   property: string | undefined,
   bounds: ModelCheckBounds,
 ): QuorumModelCheckSpec {
@@ -41,11 +40,11 @@ export function createQuorumModelCheckSpec(
  * interchangeable replicas.
  */
 function createPlainSpec(
-  { config, actions, instead }: Scenario,
+  { config, actions, instead }: QuorumScenario,
   property: string | undefined,
   traits: QuorumScenarioTraits,
 ): QuorumModelCheckSpec {
-  const { nodes, n, read, scheme, placement } = config as QuorumConfig
+  const { nodes, n, read, scheme, placement } = config
   // The model checker must not merge states if the arrival order of messages affects the result. This is the case with
   // asynchronous read repair, with a non-quorum scheme, and if a get returns its first response.
   const isOrderRelevant = read === 'asyncRepair' || scheme !== 'quorum' || instead?.['get.return'] !== undefined

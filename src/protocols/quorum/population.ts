@@ -1,5 +1,4 @@
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
-import type { QuorumConfig } from './config.ts'
+import type { QuorumAction, QuorumConfig } from './config.ts'
 import type { QuorumClientState, QuorumNodeName, QuorumNodeState, QuorumReplicaState } from './messages.ts'
 
 /**
@@ -9,7 +8,7 @@ import type { QuorumClientState, QuorumNodeName, QuorumNodeState, QuorumReplicaS
  */
 export function createInitialQuorumNodes(
   config: QuorumConfig,
-  actions: readonly ScenarioAction[],
+  actions: readonly QuorumAction[],
 ): [QuorumNodeName, QuorumNodeState][] {
   const { writers, others } = getClientsNamedInScenarioActions(actions)
   return [...writers, ...config.nodes, ...others].map((name) => [
@@ -39,7 +38,7 @@ function newReplica(): QuorumReplicaState {
  * Returns the clients that the scenario's actions name, split into those that put and the others. Actions that the user
  * added during the run (those with `at_step`) are ignored.
  */
-function getClientsNamedInScenarioActions(actions: readonly ScenarioAction[]): {
+function getClientsNamedInScenarioActions(actions: readonly QuorumAction[]): {
   writers: QuorumNodeName[]
   others: QuorumNodeName[]
 } {
@@ -56,7 +55,7 @@ function getClientsNamedInScenarioActions(actions: readonly ScenarioAction[]): {
  * Returns the client that an action names, as a list of zero or one names. The action creates that client if it does
  * not exist yet.
  */
-export function clientNamesInAction(action: ScenarioAction): QuorumNodeName[] {
-  if (action.do === 'put' || action.do === 'get') return [action.client as QuorumNodeName]
-  return action.do === 'clockSkew' ? [action.node as QuorumNodeName] : []
+export function clientNamesInAction(action: QuorumAction): QuorumNodeName[] {
+  if (action.do === 'put' || action.do === 'get') return [action.client]
+  return action.do === 'clockSkew' ? [action.node] : []
 }

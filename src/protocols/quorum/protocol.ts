@@ -7,10 +7,10 @@ import type { InvariantMonitors } from '../../engine/run/invariantMonitor.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
 import { createQuorumClientRole } from './client/clientRole.ts'
-import type { QuorumAction, QuorumConfig } from './config.ts'
+import type { QuorumAction, QuorumConfig, QuorumScenario } from './config.ts'
 import { quorumFieldLabels } from './fieldLabels.ts'
 import { quorumScenarioFormat } from './format.ts'
 import { hasHintToDeliver } from './hintedHandoff.ts'
@@ -45,8 +45,8 @@ const UNREACHABLE = { refuse: 'failing without a quorum', answerLocal: 'respondi
 /**
  * Returns the display text of each parameter of a quorum scenario. Omits the parameters that the scheme does not use.
  */
-function describeQuorumParameters({ config }: Scenario): Record<string, string> {
-  const { n, w, r, scheme, ackAfter, read, versions, sloppy, hintedHandoff, unreachable, legs } = config as QuorumConfig
+function describeQuorumParameters({ config }: QuorumScenario): Record<string, string> {
+  const { n, w, r, scheme, ackAfter, read, versions, sloppy, hintedHandoff, unreachable, legs } = config
   const W = legs.W
   const writeDelay_ms = typeof W === 'object' && W.kind === 'exponential' ? W.mean : W
   return {
@@ -68,15 +68,14 @@ function describeFailureHandling(sloppy: boolean, hintedHandoff: boolean): strin
   return hintedHandoff ? 'sloppy quorums and hinted handoff' : 'sloppy quorums'
 }
 
-export const quorumProtocol: LabProtocol<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand> = {
+export const quorumProtocol: LabProtocol<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand, QuorumScenario> = {
   lab: 'quorum',
   format: quorumScenarioFormat,
   suite: quorumProperties,
-  listing: ({ config, actions }) =>
-    createQuorumPseudocode(config as QuorumConfig, new Set(actions.map((action) => action.do))),
+  listing: ({ config, actions }) => createQuorumPseudocode(config, new Set(actions.map((action) => action.do))),
   behavior: createBehavior,
-  initialNodes: (scenario) => createInitialQuorumNodes(scenario.config as QuorumConfig, scenario.actions),
-  instructions: (action, world) => instructions(action as unknown as QuorumAction, world),
+  initialNodes: (scenario) => createInitialQuorumNodes(scenario.config, scenario.actions),
+  instructions,
   label: formatQuorumMessage,
   result: buildQuorumResult,
   script: { startupInstructions: opening, checkPreconditions: checkQuorumPreconditions },
@@ -91,8 +90,8 @@ export const quorumProtocol: LabProtocol<QuorumNodeState, QuorumMessage, QuorumT
 
 type QuorumBehavior = ProtocolBehavior<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
 
-function createBehavior(scenario: Scenario): QuorumBehavior {
-  const config = scenario.config as QuorumConfig
+function createBehavior(scenario: QuorumScenario): QuorumBehavior {
+  const config = scenario.config
   const replicas = new Set<unknown>(config.nodes)
   const quorum = createQuorumSettings(config, pseudocodeMutationsOf(scenario))
   const client = createQuorumClientRole(quorum)
@@ -107,8 +106,8 @@ function createBehavior(scenario: Scenario): QuorumBehavior {
 }
 
 /** If periodic anti-entropy is enabled, every replica schedules it at the start of the run. */
-function opening({ config }: Scenario): KernelInstruction<QuorumCommand>[] {
-  const { antiEntropy_s, nodes } = config as QuorumConfig
+function opening({ config }: QuorumScenario): KernelInstruction<QuorumCommand>[] {
+  const { antiEntropy_s, nodes } = config
   return antiEntropy_s === undefined ? [] : nodes.map((node) => createCommandInstruction(node, { do: 'schedule' }))
 }
 
@@ -146,7 +145,10 @@ function createMessageDelay({ legs }: QuorumConfig): NonNullable<QuorumBehavior[
   }
 }
 
-function instructions(action: QuorumAction, world: World<QuorumNodeState>): KernelInstruction<QuorumCommand>[] {
+function instructions(
+  action: OwnAction<QuorumAction>,
+  world: World<QuorumNodeState>,
+): KernelInstruction<QuorumCommand>[] {
   switch (action.do) {
     case 'put': {
       const { client, key, value, beside, w } = action
@@ -170,7 +172,7 @@ function instructions(action: QuorumAction, world: World<QuorumNodeState>): Kern
 }
 
 /** Returns the reasons why a manual action cannot be performed in the current state. */
-function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumNodeState>): ValidationError[] {
+function checkQuorumPreconditions(action: QuorumAction, world: World<QuorumNodeState>): ValidationError[] {
   const [client] = clientNamesInAction(action)
   const name = client ?? action.node
   if (name === undefined) return []
@@ -178,8 +180,8 @@ function checkQuorumPreconditions(action: ScenarioAction, world: World<QuorumNod
   const errorWith = (text: string): ValidationError[] => [{ path: '', text }]
   // A client with a new name is created by its first action.
   if (status === undefined) return client === undefined ? errorWith(`There is no node ${name} at this step.`) : []
-  if (action.do === 'antiEntropy' && world.state(action.with as string)?.role !== 'replica')
-    return errorWith(`${action.with as string} is not a replica.`)
+  if (action.do === 'antiEntropy' && world.state(action.with)?.role !== 'replica')
+    return errorWith(`${action.with} is not a replica.`)
   if (action.do === 'recover')
     return status === 'crashed' ? [] : errorWith(`Node ${name} cannot recover, because it has not crashed.`)
   return status === 'up' ? [] : errorWith(`Node ${name} is down at this step.`)

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { formatCount } from '../../engine/text/plural.ts'
@@ -108,7 +109,7 @@ const requestFields = {
 }
 const key = withDescription('The key to read or write.', text)
 
-export const raftActionSchema = v.variant('do', [
+const ownActions = [
   defineActionSchema('put', 'A client writes a value to a key.', {
     ...requestFields,
     key,
@@ -156,7 +157,11 @@ export const raftActionSchema = v.variant('do', [
     {},
   ),
   defineActionSchema('release', 'Restarts the timers that a "hold" action has frozen.', {}),
-  ...commonActionSchemas(name),
-])
+] as const
 
-export type RaftAction = v.InferOutput<typeof raftActionSchema>
+export const raftActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
+
+export type RaftAction = LabAction<v.InferOutput<(typeof ownActions)[number]>>
+/** An action before validation has added its defaults. */
+export type RaftActionInput = LabAction<v.InferInput<(typeof ownActions)[number]>>
+export type RaftScenario = Scenario<RaftConfig, RaftAction>

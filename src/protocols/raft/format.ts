@@ -1,16 +1,18 @@
 import * as v from 'valibot'
+import { isAction } from '../../engine/run/commonActions.ts'
 import {
   createExpectedGotError,
   type DocumentPath,
   type ValidationError,
 } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import type { ScenarioLintWarning } from '../../engine/scenario/warning.ts'
 import { namesOfItems, withoutItem } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { validatePartitionGroups } from '../validatePartitionGroups.ts'
+import type { RaftAction, RaftScenario } from './config.ts'
 import { type RaftConfig, raftActionSchema, raftConfigSchema } from './config.ts'
 import { highestInitialTerm } from './initialNodes.ts'
 import { RAFT_LINES_USER_CAN_DISABLE } from './listing.ts'
@@ -82,19 +84,19 @@ function isMoreUpToDate(log: Log, other: Log): boolean {
 }
 
 /** The format of Raft scenarios: the schema, and the constraints between fields. */
-export const raftScenarioFormat: ScenarioParsingRules = {
+export const raftScenarioFormat: ScenarioParsingRules<RaftScenario> = {
   schema: scenarioSchema('raft', raftConfigSchema, raftActionSchema),
   mutations: RAFT_LINES_USER_CAN_DISABLE,
   // Warns about initial states that Raft cannot reach. A violation after such a start would say nothing about Raft.
-  warnings: ({ config }) => [electionWarnings, logWarnings].flatMap((find) => find(config as RaftConfig)),
+  warnings: ({ config }) => [electionWarnings, logWarnings].flatMap((find) => find(config)),
   properties: namesOfItems(raftProperties.properties),
   check(document, isValid) {
     const { success, output: config } = v.safeParse(raftConfigSchema, document.config)
     if (!success) return []
-    const actionErrors = actionsAcceptedBySchema(document, isValid, ['actions', 'may', 'solution']).flatMap(
+    const actionErrors = actionsAcceptedBySchema<RaftAction>(document, isValid, ['actions', 'may', 'solution']).flatMap(
       ({ action, path }) => validateAction(action, path, config),
     )
-    const operations = actionsAcceptedBySchema(document, isValid).filter(
+    const operations = actionsAcceptedBySchema<RaftAction>(document, isValid).filter(
       ({ action }) => action.do === 'put' || action.do === 'get',
     )
     const sizeErrors = validateAtMost('actions', MAX_OPERATIONS, 'reads and writes', operations.length)
@@ -168,14 +170,10 @@ function validateInitialLogs(config: RaftConfig): ValidationError[] {
   )
 }
 
-function validateAction(
-  action: ScenarioAction,
-  path: DocumentPath,
-  { servers, clients }: RaftConfig,
-): ValidationError[] {
+function validateAction(action: RaftAction, path: DocumentPath, { servers, clients }: RaftConfig): ValidationError[] {
   const nodes = [...servers, ...clients]
   const known = {
-    node: ['crash', 'fail', 'recover', 'fire'].includes(action.do) ? nodes : servers,
+    node: isAction(action, 'crash', 'recover', 'fire') ? nodes : servers,
     client: clients,
     via: servers,
     members: servers,
@@ -183,9 +181,11 @@ function validateAction(
     to: withoutItem(servers, action.node),
   }
   return [
-    ...Object.entries(known).flatMap(([field, names]) => validateNames([...path, field], action[field], names)),
+    ...Object.entries(known).flatMap(([field, names]) =>
+      validateNames([...path, field], fieldsOf(action)[field], names),
+    ),
     ...validatePartitionGroups(
-      (action.groups ?? []) as string[][],
+      action.do === 'partition' ? action.groups : [],
       [...path, 'groups'],
       (name) => (nodes.includes(name) ? undefined : `one of ${nodes.join(', ')}`),
       nodes,

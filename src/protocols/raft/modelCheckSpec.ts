@@ -1,8 +1,7 @@
 import type { ModelCheckBounds, ModelCheckSpec } from '../../engine/checker/modelCheckSpec.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { maxOverItems, withoutItem } from '../../engine/text/collections.ts'
 import { raftServersOf } from './cluster.ts'
-import type { RaftConfig } from './config.ts'
+import type { RaftAction, RaftScenario } from './config.ts'
 import type { RaftMessage, RaftNodeState, RaftTimer } from './state.ts'
 
 /**
@@ -28,11 +27,11 @@ const TERMS_WITH_PARTIAL_DELIVERY = 3
  * Crashes are usually not needed as moves. A server that takes part in no move behaves like a crashed server.
  */
 export function createRaftModelCheckSpec(
-  { config, actions, without = [] }: Scenario,
+  { config, actions, without = [] }: RaftScenario,
   property: string | undefined,
   { rounds }: ModelCheckBounds,
-): ModelCheckSpec<RaftNodeState, RaftMessage, RaftTimer> {
-  const { servers, members, leader } = config as RaftConfig
+): ModelCheckSpec<RaftNodeState, RaftMessage, RaftTimer, RaftAction> {
+  const { servers, members, leader } = config
   const changesMembers = members !== undefined || actions.some((action) => action.do === 'change')
   const checksClients = property === 'Linearizable'
   const forgetsVotes = without.includes('restart.vote')
@@ -49,15 +48,15 @@ export function createRaftModelCheckSpec(
     first: { do: 'hold' },
     settles: true,
     move: 'move',
-    may: servers.flatMap((node): ScenarioAction[] => {
+    may: servers.flatMap((node): RaftAction[] => {
       const others = withoutItem(servers, node)
       const audiences = hasPartialDelivery
         ? [undefined, ...consecutiveGroups(others, Math.floor(servers.length / 2))]
         : [undefined]
       return [
-        ...audiences.map((reaches) => ({ do: 'timeout', node, noop: true, ...(reaches && { reaches }) })),
-        ...others.map((to) => ({ do: 'replicate', node, to })),
-        ...(forgetsVotes ? ['crash', 'recover'].map((verb) => ({ do: verb, node })) : []),
+        ...audiences.map((reaches): RaftAction => ({ do: 'timeout', node, noop: true, ...(reaches && { reaches }) })),
+        ...others.map((to): RaftAction => ({ do: 'replicate', node, to })),
+        ...(forgetsVotes ? (['crash', 'recover'] as const).map((verb): RaftAction => ({ do: verb, node })) : []),
       ]
     }),
     mayDescription: `a server starts an election and appends a no-op entry if it wins; a leader sends one entry to one follower${forgetsVotes ? '; a server crashes or recovers' : ''}`,

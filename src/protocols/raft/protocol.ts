@@ -7,7 +7,7 @@ import type { InvariantMonitor, InvariantMonitors } from '../../engine/run/invar
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { isViolation } from '../../engine/run/violations.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import {
   findRaftLeader,
@@ -15,7 +15,7 @@ import {
   latestMembershipKnownToServer,
   raftServersOf,
 } from './cluster.ts'
-import type { RaftAction, RaftConfig } from './config.ts'
+import type { RaftAction, RaftConfig, RaftScenario } from './config.ts'
 import type { RaftFact, RaftServerOrClientRole } from './facts.ts'
 import { raftFieldLabels } from './fieldLabels.ts'
 import { raftScenarioFormat } from './format.ts'
@@ -38,33 +38,34 @@ import type {
   RaftTimer,
 } from './state.ts'
 
-const configOf = ({ config }: Scenario) => config as RaftConfig
 /** Whether a message is a periodic heartbeat or the reply to one. */
 export const isRaftHeartbeat = (message: RaftMessage) => 'isBeat' in message && message.isBeat
 const followsWrite = (message: RaftMessage) =>
   (message.kind === 'vote' && message.voteGranted) ||
   (message.kind === 'appended' && message.success && !message.isBeat)
 
-export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, RaftCommand> = {
+export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, RaftCommand, RaftScenario> = {
   lab: 'raft',
   format: raftScenarioFormat,
   suite: raftProperties,
-  listing: (scenario) => createRaftPseudocode(configOf(scenario)),
-  behavior: (scenario) => createRaftBehavior(configOf(scenario), pseudocodeMutationsOf(scenario)),
-  initialNodes: (scenario) => createInitialRaftNodes(configOf(scenario)),
-  instructions: (action, world, scenario) => instructions(action as RaftAction, world, configOf(scenario)),
+  listing: (scenario) => createRaftPseudocode(scenario.config),
+  behavior: (scenario) => createRaftBehavior(scenario.config, pseudocodeMutationsOf(scenario)),
+  initialNodes: (scenario) => createInitialRaftNodes(scenario.config),
+  instructions: (action, world, scenario) => instructions(action, world, scenario.config),
   label: formatRaftMessageLabel,
   result,
   script: {
     skipsAction: raftSkipsAction,
     startupInstructions: (scenario) =>
-      configOf(scenario).held
+      scenario.config.held
         ? []
-        : configOf(scenario).servers.map((name) => createCommandInstruction(name, { do: 'start' })),
-    checkPreconditions: ({ do: verb, node: name, client = name }, world) =>
-      verb !== 'recover' && isNodeCrashed(world, client as Address)
-        ? [{ path: '', text: `${client as string} has crashed or is paused. Recover it first.` }]
-        : [],
+        : scenario.config.servers.map((name) => createCommandInstruction(name, { do: 'start' })),
+    checkPreconditions(action, world) {
+      const name = 'client' in action ? action.client : action.node
+      return action.do !== 'recover' && name !== undefined && isNodeCrashed(world, name)
+        ? [{ path: '', text: `${name} has crashed or is paused. Recover it first.` }]
+        : []
+    },
     missedWhileDown: (name, world) =>
       world.state(name)?.isHeld === hasLiveRaftNodeWithFrozenTimers(world)
         ? []
@@ -73,7 +74,7 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   progress: {
     hasUnfinishedWork: hasRaftPendingWork,
     shouldStopWaiting: (world, waited_us, scenario) =>
-      shouldStopWaitingForRaftLeader(world, waited_us, configOf(scenario)),
+      shouldStopWaitingForRaftLeader(world, waited_us, scenario.config),
   },
   checking: {
     monitors: raftMonitors,
@@ -83,7 +84,7 @@ export const raftProtocol: LabProtocol<RaftNodeState, RaftMessage, RaftTimer, Ra
   display: {
     bookkeeping: ['timer', 'loyalty', 'campaign', 'round', 'heardRound', 'isHeld', 'isPaused', 'past', 'tries'],
     fieldLabels: raftFieldLabels,
-    parameters: (scenario) => parameters(configOf(scenario)),
+    parameters: (scenario) => parameters(scenario.config),
   },
 }
 
@@ -104,7 +105,7 @@ export function createRaftBehavior(
 }
 
 function instructions(
-  action: RaftAction,
+  action: OwnAction<RaftAction>,
   world: World<RaftNodeState>,
   { clients }: RaftConfig,
 ): KernelInstruction<RaftCommand>[] {
@@ -136,8 +137,6 @@ function instructions(
       return world.addresses
         .filter((name) => world.state(name)?.isHeld !== (action.do === 'hold'))
         .map((name) => createCommandInstruction(name, { do: action.do }))
-    default:
-      return []
   }
 }
 
@@ -199,7 +198,7 @@ function result(world: World<RaftNodeState>): Record<string, unknown> {
  * Skips a `timeout` action on a leader, which has no election timeout. Also skips a `replicate` action on any other
  * server, because only a leader replicates.
  */
-function raftSkipsAction({ do: verb, node }: ScenarioAction, world: World<RaftNodeState>): true | undefined {
+function raftSkipsAction({ do: verb, node }: RaftAction, world: World<RaftNodeState>): true | undefined {
   const isLeader = node !== undefined && world.state(node)?.role === 'leader'
   return verb === (isLeader ? 'timeout' : 'replicate') ? true : undefined
 }

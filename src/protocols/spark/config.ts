@@ -1,3 +1,4 @@
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { createArray } from '../../engine/text/collections.ts'
 import type { TextInput } from '../textInput.ts'
 import type { PysparkRecording } from './python/recordingField.ts'
@@ -18,3 +19,6 @@ export function sparkExecutorNames({ executors }: Pick<SparkConfig, 'executors'>
 
 /** Removes every call of `cache()` and `persist()` from a program. If a call is on a line of its own, that line disappears too. */
 export const withoutCacheCalls = (program: string): string => program.replace(/\s*\.(cache|persist)\([\w\s.]*\)/g, '')
+
+export type SparkAction = LabAction<{ readonly do: 'submit' }>
+export type SparkScenario = Scenario<SparkConfig, SparkAction>

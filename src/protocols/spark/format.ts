@@ -19,6 +19,7 @@ import { namesOfItems } from '../../engine/text/collections.ts'
 import { countOrListSchema, createUnionOptionSelector, nodeNameSchema, nonEmptyListSchema } from '../configSchemas.ts'
 import { actionsAcceptedBySchema, validateNodesInActionExist, validateUnique } from '../formatChecks.ts'
 import { builtInTextPathsOf, createTextInputSchemas } from '../textInput.ts'
+import type { SparkScenario } from './config.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
 import { SPARK_PROGRAM_LIMITS } from './program/limits.ts'
 import { getLineageAndNextAction } from './program/resultCache.ts'
@@ -82,7 +83,7 @@ const actionSchema = v.variant('do', [
   ...commonActionSchemas(nodeNameSchema),
 ])
 
-export const sparkScenarioFormat: ScenarioParsingRules = {
+export const sparkScenarioFormat: ScenarioParsingRules<SparkScenario> = {
   schema: scenarioSchema('spark', sparkConfigSchema, actionSchema),
   properties: namesOfItems(sparkProperties.properties),
   files: builtInTextPathsOf,

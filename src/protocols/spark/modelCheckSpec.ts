@@ -1,4 +1,5 @@
 import type { ModelCheckSpec, TimerCategory } from '../../engine/checker/modelCheckSpec.ts'
+import type { SparkAction } from './config.ts'
 import type { SparkMessage, SparkTimer } from './messages.ts'
 import { SPARK_DRIVER_ADDRESS, type SparkNodeState } from './state.ts'
 
@@ -10,7 +11,7 @@ const TIMER_CATEGORIES: Readonly<Record<SparkTimer['kind'], TimerCategory>> = {
   probeLostExecutors: 'watch',
 }
 
-export const SPARK_MODEL_CHECK_SPEC: ModelCheckSpec<SparkNodeState, SparkMessage, SparkTimer> = {
+export const SPARK_MODEL_CHECK_SPEC: ModelCheckSpec<SparkNodeState, SparkMessage, SparkTimer, SparkAction> = {
   ignoresOperations: true,
   classifyTimer: ({ kind }) => TIMER_CATEGORIES[kind],
   isHeartbeat: ({ kind }) => kind === 'restartExecutor',

@@ -1,13 +1,13 @@
 import type { Protocol } from '../../engine/run/protocol.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import type { UserCodeRunner } from '../../engine/scenario/parse.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { catchUserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { sumOverItems } from '../collections.ts'
-import type { SparkConfig } from './config.ts'
+import type { SparkScenario } from './config.ts'
 import type { SparkCommand, SparkMessage, SparkTimer } from './messages.ts'
 import { memoTableOfSparkProgram, type SparkMemoEntry, storeSparkMemoEntry } from './program/resultCache.ts'
+import type { SparkWarning } from './program/types.ts'
 import { runWithinMainThreadWorkBudget, subtractFromMainThreadWorkBudget } from './program/workBudget.ts'
 import { sparkProperties } from './properties.ts'
 import { sparkProgramOf } from './settings.ts'
@@ -18,9 +18,9 @@ const WORK_PER_STEP = 10_000
 /** A program with more input than this always runs in a Web Worker, because even a word count would block the page. */
 const MAX_QUICK_INPUT_BYTES = 20_000
 
-const programOf = ({ config, files }: Scenario) => sparkProgramOf(config as SparkConfig, files)
-const runKeyOf = ({ config, seed, network, actions, until_ms, choices }: Scenario) =>
-  JSON.stringify([(config as SparkConfig).executors, seed, network, actions, until_ms, choices])
+const programOf = ({ config, files }: SparkScenario) => sparkProgramOf(config, files)
+const runKeyOf = ({ config, seed, network, actions, until_ms, choices }: SparkScenario) =>
+  JSON.stringify([config.executors, seed, network, actions, until_ms, choices])
 
 function formatProgress({ activeJob, tasks }: SparkDriverState): string {
   const finished = Object.values(tasks).filter(({ status }) => status === 'done').length
@@ -34,8 +34,8 @@ function formatProgress({ activeJob, tasks }: SparkDriverState): string {
  */
 export function createSparkResultPrecomputer(
   getProtocol: () => Protocol<SparkNodeState, SparkMessage, SparkTimer, SparkCommand>,
-): UserCodeRunner {
-  function fillCache(scenario: Scenario, onStep?: (driver: SparkDriverState) => void): void {
+): UserCodeRunner<SparkScenario> {
+  function fillCache(scenario: SparkScenario, onStep?: (driver: SparkDriverState) => void): void {
     // An error in the program is cached too, so the recorded run later stops at the same step.
     catchUserCodeError(() => {
       const run = new ScenarioRun(getProtocol(), scenario)
@@ -46,7 +46,7 @@ export function createSparkResultPrecomputer(
       }
     })
   }
-  const markComplete = (scenario: Scenario) =>
+  const markComplete = (scenario: SparkScenario) =>
     memoTableOfSparkProgram(programOf(scenario)).completeRuns.add(runKeyOf(scenario))
   return {
     codeName: 'the Spark program',
@@ -68,14 +68,7 @@ export function createSparkResultPrecomputer(
       cache.onEntry = undefined
       return entries
     },
-    warningsAfterRun(scenario) {
-      // All results are cached by now, so repeating the run is fast.
-      const run = new ScenarioRun(getProtocol(), scenario)
-      while (run.step());
-      return (sparkDriverOf(run.kernel).warnings ?? []).map((warning) =>
-        formatSparkWarning(warning, (scenario.config as SparkConfig).program),
-      )
-    },
+    formatWarning: (warning, { config }) => formatSparkWarning(warning as SparkWarning, config.program),
     adopt(scenario, results, isPartial) {
       for (const entry of (results ?? []) as SparkMemoEntry[]) storeSparkMemoEntry(programOf(scenario), entry)
       if (!isPartial) markComplete(scenario)

@@ -3,10 +3,10 @@ import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { createListingFromUserJavaScript, createListingFromUserPython } from '../sourceListing.ts'
-import { type SparkConfig, sparkExecutorNames, withoutCacheCalls } from './config.ts'
+import type { SparkAction, SparkScenario } from './config.ts'
+import { sparkExecutorNames, withoutCacheCalls } from './config.ts'
 import { createSparkDriverRole, createSparkDriverState } from './driver/role.ts'
 import { createSparkExecutorRole, createSparkExecutorState } from './executor/role.ts'
 import { sparkScenarioFormat } from './format.ts'
@@ -26,11 +26,9 @@ import { sparkResultOf } from './result.ts'
 import { sparkProgramOf, sparkSettingsOf } from './settings.ts'
 import { SPARK_DRIVER_ADDRESS, type SparkNodeState, sparkDriverOf } from './state.ts'
 
-type SparkProtocol = LabProtocol<SparkNodeState, SparkMessage, SparkTimer, SparkCommand>
+type SparkProtocol = LabProtocol<SparkNodeState, SparkMessage, SparkTimer, SparkCommand, SparkScenario>
 
-const configOf = ({ config }: Scenario) => config as SparkConfig
-
-function checkPreconditions(action: ScenarioAction, world: World<SparkNodeState>): ValidationError[] {
+function checkPreconditions(action: SparkAction, world: World<SparkNodeState>): ValidationError[] {
   if (action.do !== 'submit') return []
   if (!isNodeUp(world, SPARK_DRIVER_ADDRESS))
     return [{ path: '', text: 'The program cannot start, because the driver has crashed.' }]
@@ -46,7 +44,7 @@ const sparkProtocol: SparkProtocol = {
     const settings = sparkSettingsOf(scenario)
     const driver: SparkRole<SparkNodeState> = createSparkDriverRole(settings)
     const executor: SparkRole<SparkNodeState> = createSparkExecutorRole(
-      sparkProgramOf(configOf(scenario), scenario.files),
+      sparkProgramOf(scenario.config, scenario.files),
       settings,
     )
     return {
@@ -56,8 +54,8 @@ const sparkProtocol: SparkProtocol = {
     }
   },
   initialNodes(scenario) {
-    const executors = sparkExecutorNames(configOf(scenario))
-    const driver = createSparkDriverState(sparkProgramOf(configOf(scenario), scenario.files), executors)
+    const executors = sparkExecutorNames(scenario.config)
+    const driver = createSparkDriverState(sparkProgramOf(scenario.config, scenario.files), executors)
     return [[SPARK_DRIVER_ADDRESS, driver], ...executors.map((name) => [name, createSparkExecutorState()] as const)]
   },
   // The engine handles the common actions, such as crash, so the action is always a submit.
@@ -66,7 +64,7 @@ const sparkProtocol: SparkProtocol = {
       ? []
       : [createCommandInstruction(SPARK_DRIVER_ADDRESS, { do: 'submit' })],
   listing(scenario) {
-    const { program, recording } = configOf(scenario)
+    const { program, recording } = scenario.config
     return (recording ? createListingFromUserPython : createListingFromUserJavaScript)('program', program)
   },
   label: formatSparkMessageLabel,
@@ -75,10 +73,10 @@ const sparkProtocol: SparkProtocol = {
   progress: sparkRunEndRules,
   checking: { modelCheckSpec: () => SPARK_MODEL_CHECK_SPEC },
   display: {
-    editableCode: (scenario) => configOf(scenario).program,
+    editableCode: (scenario) => scenario.config.program,
     nameCodeChange: (edited, original) =>
-      configOf(edited).program === withoutCacheCalls(configOf(original).program) ? 'Without cache()' : undefined,
-    parameters: (scenario) => ({ executors: formatCount(sparkExecutorNames(configOf(scenario)).length, 'executor') }),
+      edited.config.program === withoutCacheCalls(original.config.program) ? 'Without cache()' : undefined,
+    parameters: (scenario) => ({ executors: formatCount(sparkExecutorNames(scenario.config).length, 'executor') }),
     fieldLabels: {
       rdds: 'lineage',
       definedRdds: 'RDDs in the lineage',

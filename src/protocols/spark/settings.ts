@@ -6,6 +6,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { createArray } from '../../engine/text/collections.ts'
 import type { SandboxWorkBudget } from '../../sandbox/failures.ts'
 import { textInputFiles } from '../textInput.ts'
+import type { SparkScenario } from './config.ts'
 import { type SparkConfig, sparkExecutorNames } from './config.ts'
 import type { SparkHandlerContext } from './messages.ts'
 import type { SparkProgram } from './program/types.ts'
@@ -27,7 +28,7 @@ const DELAY_SAMPLES = 100
  * Derives the timeout and the number of retries from the scenario's network, so that a slow or lossy network does not
  * look like a crash.
  */
-export function sparkSettingsOf({ network }: Scenario): SparkSettings {
+export function sparkSettingsOf({ network }: SparkScenario): SparkSettings {
   const [sample, random] = [createLatencySampler(network.latency_ms), new RandomStream(1, 'workload')]
   const longestDelay_us = Math.max(...createArray(DELAY_SAMPLES, () => sample(random)))
   return {

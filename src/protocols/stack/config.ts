@@ -1,4 +1,6 @@
 import * as v from 'valibot'
+import type { Address } from '../../engine/kernel/role.ts'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 import { createRecord } from '../../engine/text/collections.ts'
@@ -94,7 +96,7 @@ export type CombinedSystemsConfig = v.InferOutput<typeof combinedSystemsConfigSc
 
 const word = v.pipe(v.string(), v.minLength(1, 'at least one character'), v.maxLength(40, 'at most 40 characters'))
 
-export const combinedSystemsActionSchema = v.variant('do', [
+const ownActions = [
   defineActionSchema(
     'submit',
     'The client submits the MapReduce job that counts words. The action is complete when all counts are in the key-value store.',
@@ -103,5 +105,12 @@ export const combinedSystemsActionSchema = v.variant('do', [
   defineActionSchema('get', 'Reads the count of a word from the key-value store.', {
     key: withDescription('The word to look up.', word),
   }),
+] as const
+
+export const combinedSystemsActionSchema = v.variant('do', [
+  ...ownActions,
   ...commonActionSchemas(v.union([word, v.number()], 'the name of a machine or a node')),
 ])
+
+export type CombinedSystemsAction = LabAction<v.InferOutput<(typeof ownActions)[number]>, Address>
+export type CombinedSystemsScenario = Scenario<CombinedSystemsConfig, CombinedSystemsAction>

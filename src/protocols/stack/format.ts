@@ -6,7 +6,6 @@ import {
   type ValidationError,
 } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../../engine/scenario/parse.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
@@ -14,6 +13,7 @@ import { sumOfField, sumOverItems } from '../collections.ts'
 import { dhtRequestTimeoutFor } from '../dht/pendingRequests.ts'
 import { actionsAcceptedBySchema, validateAtMost } from '../formatChecks.ts'
 import { HADOOP_FRAMEWORK_NAME, isAllowedMesosFrameworkName, SUBPROTOCOL_NAMES } from './addresses.ts'
+import type { CombinedSystemsAction, CombinedSystemsScenario } from './config.ts'
 import { type CombinedSystemsConfig, combinedSystemsActionSchema, combinedSystemsConfigSchema } from './config.ts'
 import { machineNamesInConfig, parseSubprotocolScenario } from './parts.ts'
 import { combinedSystemsProperties } from './properties.ts'
@@ -29,7 +29,7 @@ const JOB_PATH = 'config.parts.mapreduce'
  * The scenario format of the lab that combines all systems. Each system's settings are validated by its own lab. This
  * format adds the checks that involve several systems.
  */
-export const combinedSystemsScenarioFormat: ScenarioParsingRules = {
+export const combinedSystemsScenarioFormat: ScenarioParsingRules<CombinedSystemsScenario> = {
   schema: scenarioSchema('stack', combinedSystemsConfigSchema, combinedSystemsActionSchema),
   properties: namesOfItems(combinedSystemsProperties.properties),
   check({ config: given, actions, network }, isValidAt) {
@@ -44,7 +44,7 @@ export const combinedSystemsScenarioFormat: ScenarioParsingRules = {
       ...(isObject(network) && isValidAt(['network'])
         ? validateLatency(network.latency_ms as LatencyDistribution | undefined)
         : []),
-      ...actionsAcceptedBySchema({ actions }, isValidAt).flatMap(({ action, path }) =>
+      ...actionsAcceptedBySchema<CombinedSystemsAction>({ actions }, isValidAt).flatMap(({ action, path }) =>
         validateAction(action, formatDocumentPath(path), config),
       ),
     ]
@@ -109,15 +109,15 @@ function validateFrameworks({ parts }: CombinedSystemsConfig): ValidationError[]
   ]
 }
 
-function validateAction(action: ScenarioAction, path: string, config: CombinedSystemsConfig): ValidationError[] {
+function validateAction(action: CombinedSystemsAction, path: string, config: CombinedSystemsConfig): ValidationError[] {
   const machines = machineNamesInConfig(config)
-  if (action.do === 'get') return validateKey(`${path}.key`, action.key as string)
+  if (action.do === 'get') return validateKey(`${path}.key`, action.key)
   if (action.do === 'partition') {
     const expected = 'an action other than partition, because requests between layers are not retried'
     return [createExpectedGotError(`${path}.do`, expected, action.do)]
   }
   const targetsMachine = action.node !== undefined && action.do !== 'fire'
-  return targetsMachine && !machines.includes(action.node as string)
+  return targetsMachine && !machines.includes(String(action.node))
     ? [createExpectedGotError(`${path}.node`, `one of ${machines.join(', ')}`, action.node, machines)]
     : []
 }

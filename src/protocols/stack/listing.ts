@@ -1,7 +1,7 @@
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import type { SubprotocolName } from './addresses.ts'
+import type { CombinedSystemsScenario } from './config.ts'
 import { PROTOCOLS_BY_LAYER, scenarioForSubprotocol } from './parts.ts'
 
 const ADDED_PROCEDURES: Readonly<Record<SubprotocolName, readonly PseudocodeProcedure[]>> = {
@@ -34,7 +34,10 @@ const ADDED_PROCEDURES: Readonly<Record<SubprotocolName, readonly PseudocodeProc
  * Returns one system's pseudocode, plus the procedures that connect it to the other systems. Some labs list only the
  * procedures that a scenario's actions use, so dummy actions are passed to get them all.
  */
-export function pseudocodeForSubprotocol(scenario: Scenario, part: SubprotocolName): PseudocodeProcedure[] {
+export function pseudocodeForSubprotocol(
+  scenario: CombinedSystemsScenario,
+  part: SubprotocolName,
+): PseudocodeProcedure[] {
   const actions = ['lookup', 'put', 'get', 'crash'].map((verb) => ({ do: verb }))
   return [
     ...PROTOCOLS_BY_LAYER[part].listing({ ...scenarioForSubprotocol(scenario, part), actions }),

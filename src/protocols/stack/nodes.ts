@@ -6,12 +6,9 @@ import type { Address, ProtocolBehavior } from '../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { ChordState } from '../chord/messages.ts'
 import type { DhtId } from '../dht/identifiers.ts'
-import type { MapReduceConfig } from '../mapreduce/config.ts'
 import { MAPREDUCE_MASTER, NAMENODE } from '../mapreduce/state.ts'
-import type { QuorumConfig } from '../quorum/config.ts'
 import { createQuorumClientState } from '../quorum/population.ts'
 import { createQuorumSettings } from '../quorum/settings.ts'
 import {
@@ -23,7 +20,7 @@ import {
   type SubprotocolName,
 } from './addresses.ts'
 import { createChordLayerRole, ringNeighborsOf } from './chordLayer.ts'
-import type { CombinedSystemsConfig } from './config.ts'
+import type { CombinedSystemsScenario } from './config.ts'
 import type { RequestBetweenLayers, UntypedNodeRole } from './layerRequests.ts'
 import { createMapReduceLayerRoles } from './mapReduceLayer.ts'
 import { createMesosLayerRole } from './mesosLayer.ts'
@@ -36,18 +33,15 @@ export const isReplicaMaintenanceRequest = (request: unknown): boolean =>
 
 /** Combines the roles of the four labs, each wrapped in the code that connects it to the other layers. */
 export function createCombinedSystemsBehavior(
-  scenario: Scenario,
+  scenario: CombinedSystemsScenario,
 ): ProtocolBehavior<unknown, SubprotocolEnvelope, unknown, unknown> {
-  const config = scenario.config as CombinedSystemsConfig
+  const config = scenario.config
   const { parts } = config
   const standaloneBehavior = (part: SubprotocolName) =>
     PROTOCOLS_BY_LAYER[part].behavior(scenarioForSubprotocol(scenario, part))
   const machineOf = (id: DhtId) =>
     machineNamesInConfig(config).find((name) => ringIdOfMachineOrWord(name) === id) as string
-  const quorum = createQuorumSettings(
-    scenarioForSubprotocol(scenario, 'quorum').config as QuorumConfig,
-    pseudocodeMutationsOf({}),
-  )
+  const quorum = createQuorumSettings(scenarioForSubprotocol(scenario, 'quorum').config, pseudocodeMutationsOf({}))
   const [client, replica] = [
     createKeyValueStoreClientRole(quorum, machineOf),
     createKeyValueStoreReplicaRole(quorum, secondsToMicroseconds(parts.chord.stabilize_s), machineOf),
@@ -56,7 +50,7 @@ export function createCombinedSystemsBehavior(
   const ring = createChordLayerRole(standaloneBehavior('chord').role(0), quorum.n, machineOf)
   const roles: Readonly<Record<SubprotocolName, (address: Address) => UntypedNodeRole>> = {
     mapreduce: createMapReduceLayerRoles(
-      scenarioForSubprotocol(scenario, 'mapreduce').config as MapReduceConfig,
+      scenarioForSubprotocol(scenario, 'mapreduce').config,
       parts.mapreduce.datanode_timeout_s,
     ),
     mesos: () => mesos,
@@ -72,8 +66,11 @@ export function createCombinedSystemsBehavior(
 }
 
 /** Returns the initial nodes of the four labs, with the state fields that the stack adds. */
-export function createCombinedSystemsNodes(scenario: Scenario, workload: RandomStream): Map<Address, unknown> {
-  const config = scenario.config as CombinedSystemsConfig
+export function createCombinedSystemsNodes(
+  scenario: CombinedSystemsScenario,
+  workload: RandomStream,
+): Map<Address, unknown> {
+  const config = scenario.config
   const nodes = new Map<Address, unknown>()
   for (const part of SUBPROTOCOL_NAMES)
     for (const [local, state] of PROTOCOLS_BY_LAYER[part].initialNodes(
@@ -98,14 +95,17 @@ export function createCombinedSystemsNodes(scenario: Scenario, workload: RandomS
   } satisfies KeyValueStoreClientState)
 }
 
-export function* instructionsToStartLayers(scenario: Scenario, world: World): Generator<KernelInstruction<unknown>> {
+export function* instructionsToStartLayers(
+  scenario: CombinedSystemsScenario,
+  world: World,
+): Generator<KernelInstruction<unknown>> {
   for (const part of SUBPROTOCOL_NAMES)
     for (const one of PROTOCOLS_BY_LAYER[part].script?.startupInstructions?.(
       scenarioForSubprotocol(scenario, part),
       worldOfSubprotocol(SUBPROTOCOLS_BY_NAME[part], world),
     ) ?? [])
       if (one.do === 'command') yield { ...one, node: SUBPROTOCOLS_BY_NAME[part].toGlobal(one.node) }
-  for (const name of machineNamesInConfig(scenario.config as CombinedSystemsConfig)) {
+  for (const name of machineNamesInConfig(scenario.config)) {
     yield { do: 'command', node: MAPREDUCE_SUBPROTOCOL.toGlobal(name), command: { do: 'beat' } }
     yield { do: 'command', node: QUORUM_SUBPROTOCOL.toGlobal(name), command: { do: 'round' } }
   }

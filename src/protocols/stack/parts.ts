@@ -3,12 +3,16 @@ import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { type ScenarioParseResult, validateScenario } from '../../engine/scenario/parse.ts'
 import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../engine/scenario/scenario.ts'
 import { createArray, createRecord } from '../../engine/text/collections.ts'
+import type { ChordScenario } from '../chord/config.ts'
 import { chordProtocol } from '../chord/protocol.ts'
 import { getOrCompute } from '../collections.ts'
 import type { DhtId } from '../dht/identifiers.ts'
 import { hashNameToId } from '../dht/nameHashing.ts'
+import type { MapReduceScenario } from '../mapreduce/config.ts'
 import { mapReduceProtocol } from '../mapreduce/protocol.ts'
 import { mesosProtocol } from '../mesos/protocol.ts'
+import type { MesosScenario } from '../mesos/scenario/config.ts'
+import type { QuorumScenario } from '../quorum/config.ts'
 import { quorumProtocol } from '../quorum/protocol.ts'
 import {
   HADOOP_FRAMEWORK_NAME,
@@ -18,7 +22,7 @@ import {
   SUBPROTOCOL_NAMES,
   type SubprotocolName,
 } from './addresses.ts'
-import type { CombinedSystemsConfig } from './config.ts'
+import type { CombinedSystemsConfig, CombinedSystemsScenario } from './config.ts'
 
 export const PROTOCOLS_BY_LAYER = {
   mapreduce: mapReduceProtocol,
@@ -84,20 +88,29 @@ export function parseSubprotocolScenario(config: CombinedSystemsConfig, lab: Sub
   )
 }
 
-const partScenarioCache = new WeakMap<object, Readonly<Record<SubprotocolName, Scenario>>>()
+interface SubprotocolScenarios {
+  readonly mapreduce: MapReduceScenario
+  readonly mesos: MesosScenario
+  readonly chord: ChordScenario
+  readonly quorum: QuorumScenario
+}
+
+const partScenarioCache = new WeakMap<object, SubprotocolScenarios>()
 
 /**
  * Returns a scenario that contains only one of the systems, without actions. The combined scenario must already be
  * validated.
  */
-export function scenarioForSubprotocol({ config, network, seed, title }: Scenario, part: SubprotocolName): Scenario {
-  const stackConfig = config as CombinedSystemsConfig
+export function scenarioForSubprotocol<Part extends SubprotocolName>(
+  { config, network, seed, title }: CombinedSystemsScenario,
+  part: Part,
+): SubprotocolScenarios[Part] {
   const all =
-    partScenarioCache.get(stackConfig) ??
+    partScenarioCache.get(config) ??
     (createRecord(
       SUBPROTOCOL_NAMES,
-      (name) => (parseSubprotocolScenario(stackConfig, name) as { scenario: Scenario }).scenario,
-    ) as Record<SubprotocolName, Scenario>)
-  partScenarioCache.set(stackConfig, all)
+      (name) => (parseSubprotocolScenario(config, name) as { scenario: Scenario }).scenario,
+    ) as SubprotocolScenarios)
+  partScenarioCache.set(config, all)
   return { ...all[part], network, seed, title }
 }

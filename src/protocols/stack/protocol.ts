@@ -6,8 +6,8 @@ import {
 } from '../../engine/compose/protocolPart.ts'
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { RunningWorld, UserOperation, World } from '../../engine/kernel/world.ts'
+import { isAction } from '../../engine/run/commonActions.ts'
 import type { FieldLabels, LabProtocol } from '../../engine/run/protocol.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { createRecord } from '../../engine/text/collections.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
 import { findKeyOwner } from '../dht/identifiers.ts'
@@ -23,7 +23,7 @@ import {
   SUBPROTOCOLS_BY_NAME,
   type SubprotocolName,
 } from './addresses.ts'
-import type { CombinedSystemsConfig } from './config.ts'
+import type { CombinedSystemsAction, CombinedSystemsScenario } from './config.ts'
 import type { CombinedSystemsFact } from './facts.ts'
 import { combinedSystemsScenarioFormat } from './format.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from './layerRequests.ts'
@@ -59,7 +59,13 @@ const mapReduceScript = PROTOCOLS_BY_LAYER.mapreduce.script
 const mapReduceWorld = (world: World) => worldOfSubprotocol(MAPREDUCE_SUBPROTOCOL, world)
 
 /** Runs MapReduce, HDFS, Mesos, Chord and a quorum store in one kernel, on the same machines. */
-export const combinedSystemsProtocol: LabProtocol<unknown, SubprotocolEnvelope, unknown, unknown> = {
+export const combinedSystemsProtocol: LabProtocol<
+  unknown,
+  SubprotocolEnvelope,
+  unknown,
+  unknown,
+  CombinedSystemsScenario
+> = {
   lab: 'stack',
   format: combinedSystemsScenarioFormat,
   suite: combinedSystemsProperties,
@@ -81,8 +87,7 @@ export const combinedSystemsProtocol: LabProtocol<unknown, SubprotocolEnvelope, 
     checkPreconditions(action, world) {
       if (action.do === 'submit') return mapReduceScript?.checkPreconditions?.(action, mapReduceWorld(world)) ?? []
       const isRedundant =
-        ['crash', 'fail', 'recover'].includes(action.do) &&
-        isMachineUp(world, action.node as string) === (action.do === 'recover')
+        isAction(action, 'crash', 'recover') && isMachineUp(world, String(action.node)) === (action.do === 'recover')
       const status = action.do === 'recover' ? 'running' : 'down'
       return isRedundant ? [{ path: '', text: `Machine ${action.node} is already ${status}.` }] : []
     },
@@ -112,7 +117,7 @@ export const combinedSystemsProtocol: LabProtocol<unknown, SubprotocolEnvelope, 
     ],
     fieldLabels: stackFieldLabels,
     parameters({ config }) {
-      const { machines, parts } = config as CombinedSystemsConfig
+      const { machines, parts } = config
       const { n, w, r } = parts.quorum
       return {
         machines: `${machines.count} machines`,
@@ -125,10 +130,10 @@ export const combinedSystemsProtocol: LabProtocol<unknown, SubprotocolEnvelope, 
   },
 }
 
-function instructions(action: ScenarioAction): KernelInstruction<unknown>[] {
+function instructions(action: CombinedSystemsAction): KernelInstruction<unknown>[] {
   if (action.do === 'submit') return [createCommandInstruction(MAPREDUCE_CLIENT, { do: 'submit' })]
   if (action.do === 'get') return [createCommandInstruction(STORE_CLIENT_ADDRESS, { do: 'get', key: action.key })]
-  const machine = action.node as string
+  const machine = String(action.node)
   const nodes = nodeAddressesOnMachine(machine)
   if (action.do === 'recover') return nodes.map((node) => ({ do: 'recover', node }))
   return nodes.map((node) => {

@@ -30,8 +30,8 @@ export const THREAD_PROGRAMS: Readonly<Record<ThreadProgramName, ThreadProgram>>
 export function threadProgramSetupOf({
   config,
   without = [],
-}: Pick<Scenario, 'config' | 'without'>): ThreadProgramSetup {
-  const { program, variant, threads, rounds } = config as ThreadsConfig
+}: Pick<Scenario<Omit<ThreadsConfig, 'scheduler'>>, 'config' | 'without'>): ThreadProgramSetup {
+  const { program, variant, threads, rounds } = config
   const definition = THREAD_PROGRAMS[program]
   return Object.freeze({
     program,

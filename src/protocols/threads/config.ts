@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, integerSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
@@ -41,14 +42,18 @@ export const threadsConfigSchema = strictObjectSchema({
   ),
 })
 
-export const threadsActionSchema = v.variant('do', [
+const ownActions = [
   defineActionSchema(
     'run',
     'Runs the next line of code of one thread. Nothing happens if that thread is blocked or finished.',
     { node: withDescription('The name of the thread.', name) },
   ),
   defineActionSchema('chance', 'From now on, the scheduler picks a random thread to run each line.', {}),
-  ...commonActionSchemas(name),
-])
+] as const
+
+export const threadsActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
 
 export type ThreadsConfig = Readonly<v.InferOutput<typeof threadsConfigSchema>>
+
+export type ThreadsAction = LabAction<v.InferOutput<(typeof ownActions)[number]>>
+export type ThreadsScenario = Scenario<ThreadsConfig, ThreadsAction>

@@ -6,6 +6,7 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateNameIsKnown } from '../formatChecks.ts'
 import { ConfiguredThreadProgram, THREAD_PROGRAMS, threadProgramSetupOf } from './code.ts'
+import type { ThreadsScenario } from './config.ts'
 import {
   MAX_THREAD_ROUNDS,
   THREAD_PROGRAM_NAMES,
@@ -26,7 +27,7 @@ const OPTIONAL_LINES = THREAD_PROGRAM_NAMES.flatMap((program) =>
 )
 
 /** The format of threads scenarios: the schema and the checks that involve several fields. */
-export const threadsScenarioFormat: ScenarioParsingRules = {
+export const threadsScenarioFormat: ScenarioParsingRules<ThreadsScenario> = {
   schema: scenarioSchema('threads', threadsConfigSchema, threadsActionSchema),
   mutations: distinctItems(OPTIONAL_LINES).map((line) => ({ line, canDisable: true })),
   properties: namesOfItems(threadsProperties.properties),
@@ -40,9 +41,10 @@ export const threadsScenarioFormat: ScenarioParsingRules = {
             text: 'The field network.latency_ms has no effect, because all threads run on one machine.',
           },
         ],
-  check({ config, actions, network }, isValidAt) {
-    if (!isObject(config) || !isValidAt(['config'])) return []
-    const configErrors = validateConfig(config as unknown as ThreadsConfig)
+  check({ config: given, actions, network }, isValidAt) {
+    if (!isValidAt(['config']) || !isObject(given)) return []
+    const config = given as ThreadsConfig
+    const configErrors = validateConfig(config)
     if (configErrors.length > 0) return configErrors
     const { threads } = ConfiguredThreadProgram.of(threadProgramSetupOf({ config }))
     return [

@@ -1,6 +1,6 @@
 import { createModelCheckQuery } from '../../engine/checker/createQuery.ts'
 import { InterleavingCounter } from '../../engine/checker/interleavings.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { ThreadsScenario } from './config.ts'
 import { threadsProtocol } from './protocol.ts'
 import { encodeThreadsOutcome } from './releasedCodes.ts'
 import { ThreadsSnapshot } from './snapshot.ts'
@@ -8,7 +8,7 @@ import type { ThreadsCommand, ThreadsMessage, ThreadsNodeState, ThreadsTimer } f
 
 /** Returns all interleavings of a scenario's threads from the initial state, ignoring the scenario's own schedule. */
 export function threadInterleavingsOf(
-  scenario: Scenario,
+  scenario: ThreadsScenario,
 ): InterleavingCounter<ThreadsNodeState, ThreadsMessage, ThreadsTimer, ThreadsCommand> {
   const question = createModelCheckQuery(threadsProtocol, { ...scenario, actions: [], may: [] }, 0, { settles: true })
   return new InterleavingCounter(question, (world) => {

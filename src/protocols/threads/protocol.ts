@@ -1,11 +1,11 @@
 import { createCommandInstruction, type KernelInstruction } from '../../engine/kernel/instruction.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { FieldLabels, LabProtocol } from '../../engine/run/protocol.ts'
-import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { definePseudocodeProcedure } from '../definePseudocodeProcedure.ts'
 import { ConfiguredThreadProgram, codeLinesOfRoutine, THREAD_PROGRAMS, threadProgramSetupOf } from './code.ts'
-import type { ThreadsConfig } from './config.ts'
+import type { ThreadsAction, ThreadsScenario } from './config.ts'
 import type { ThreadsRole } from './facts.ts'
 import { threadsScenarioFormat } from './format.ts'
 import { createSharedMemoryRole } from './memory.ts'
@@ -47,7 +47,13 @@ const threadsFieldLabels: FieldLabels = {
 const MAX_RUN_TIME_us = 2000 * MEAN_SCHEDULING_DELAY_us
 
 /** The protocol definition for threads on one machine. `config.program` selects the program that they run. */
-export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, ThreadsTimer, ThreadsCommand> = {
+export const threadsProtocol: LabProtocol<
+  ThreadsNodeState,
+  ThreadsMessage,
+  ThreadsTimer,
+  ThreadsCommand,
+  ThreadsScenario
+> = {
   lab: 'threads',
   format: threadsScenarioFormat,
   suite: threadsProperties,
@@ -79,7 +85,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
         createCommandInstruction(name, { do: 'start' }),
       ),
     checkPreconditions: ({ do: verb, node: name }, world) =>
-      verb === 'run' && !new ThreadsSnapshot(world).ready.includes(name as string)
+      verb === 'run' && !new ThreadsSnapshot(world).ready.includes(name)
         ? [{ path: '', text: `Thread ${name} cannot run now.` }]
         : [],
   },
@@ -119,7 +125,7 @@ export const threadsProtocol: LabProtocol<ThreadsNodeState, ThreadsMessage, Thre
   },
 }
 
-function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> {
+function* population(scenario: ThreadsScenario): Generator<[string, ThreadsNodeState]> {
   const setup = threadProgramSetupOf(scenario)
   const code = ConfiguredThreadProgram.of(setup)
   for (const name of code.threads) {
@@ -127,7 +133,7 @@ function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> 
     yield [name, { role: 'thread', phase: 'ready', line, round: 0, locals: {}, inbox: [], wrong: null }]
   }
   const cells = Object.entries(code.shared).map(([name, { value = 0 }]) => [name, { value, holder: null, queue: [] }])
-  const { scheduler } = scenario.config as ThreadsConfig
+  const { scheduler } = scenario.config
   yield [
     SHARED_MEMORY_ADDRESS,
     { role: 'memory', setup, cells: Object.fromEntries(cells), gaveWay: [], scheduler, isTakenOver: false },
@@ -135,7 +141,7 @@ function* population(scenario: Scenario): Generator<[string, ThreadsNodeState]> 
 }
 
 function* instructions(
-  action: ScenarioAction,
+  action: OwnAction<ThreadsAction>,
   world: World<ThreadsNodeState>,
 ): Generator<KernelInstruction<ThreadsCommand>> {
   const { scheduler, isTakenOver } = world.state(SHARED_MEMORY_ADDRESS) as SharedMemoryState
@@ -145,7 +151,7 @@ function* instructions(
     return yield createCommandInstruction(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'chance' })
   if (isUserAction && !(isTakenOver && scheduler === 'hand'))
     yield createCommandInstruction(SHARED_MEMORY_ADDRESS, { do: 'schedule', by: 'hand' })
-  yield { do: 'fire', node: action.node as string, timer: THREAD_SCHEDULING_TIMER }
+  yield { do: 'fire', node: action.node, timer: THREAD_SCHEDULING_TIMER }
 }
 
 function result(world: World<ThreadsNodeState>): Record<string, unknown> {
@@ -173,7 +179,7 @@ function result(world: World<ThreadsNodeState>): Record<string, unknown> {
 }
 
 /** Skips a `run` action for a thread that is blocked or finished. See `Protocol.script.skipsAction`. */
-function skipsThreadsAction(action: ScenarioAction, world: World<ThreadsNodeState>): boolean | undefined {
+function skipsThreadsAction(action: ThreadsAction, world: World<ThreadsNodeState>): boolean | undefined {
   if (action.do !== 'run' && action.do !== 'chance') return undefined
   // If the user has taken over scheduling, the scenario's own `run` actions are ignored on purpose. They are not
   // reported as skipped.

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../engine/scenario/scenario.ts'
 import { commonActionSchemas, defineActionSchema, integerSchema, numberSchema } from '../../engine/scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../../engine/scenario/schemaHelpers.ts'
 
@@ -76,7 +77,8 @@ const ownActions = [
 export const webTiersActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(name)])
 
 export type WebTiersConfig = v.InferOutput<typeof webTiersConfigSchema>
-export type WebTiersAction = v.InferOutput<(typeof ownActions)[number]>
+export type WebTiersAction = LabAction<v.InferOutput<(typeof ownActions)[number]>>
+export type WebTiersScenario = Scenario<WebTiersConfig, WebTiersAction>
 
 /** Returns a configuration with the given values and defaults for the rest. */
 export const createWebTiersConfig = (values: Partial<WebTiersConfig>): WebTiersConfig =>

@@ -5,6 +5,7 @@ import { scenarioSchema } from '../../engine/scenario/schema.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import { actionsAcceptedBySchema, validateNodesInActionExist } from '../formatChecks.ts'
+import type { WebTiersAction, WebTiersScenario } from './config.ts'
 import { createWebTiersConfig, type WebTiersConfig, webTiersActionSchema, webTiersConfigSchema } from './config.ts'
 import { getAllCacheReplicas, getAllWebTiersNodes } from './names.ts'
 import { webTiersProperties } from './properties.ts'
@@ -14,7 +15,7 @@ const LINES = ['answer.hedge', 'answer.retry', 'answer.index', 'update.wait', 'a
 /** The lines that the user can disable. Disabling some makes pages incorrect, and disabling others makes them slow. */
 const tiersMutations: readonly MutablePseudocodeLine[] = LINES.map((line) => ({ line, canDisable: true }))
 
-export const webTiersScenarioFormat: ScenarioParsingRules = {
+export const webTiersScenarioFormat: ScenarioParsingRules<WebTiersScenario> = {
   schema: scenarioSchema('tiers', webTiersConfigSchema, webTiersActionSchema),
   mutations: tiersMutations,
   properties: namesOfItems(webTiersProperties.properties),
@@ -31,16 +32,17 @@ export const webTiersScenarioFormat: ScenarioParsingRules = {
     const replicaNames = getAllCacheReplicas(config)
     const expectedReplica = `a replica from 1a to ${replicaNames.at(-1)}`
     const expectedNode = `u1 to u3, lb, w1 to w3, index, db, jobs or ${expectedReplica}`
-    const actionErrors = actionsAcceptedBySchema(document, isValidAt, ['actions', 'may', 'solution']).flatMap(
-      ({ action, path }) => {
-        const { do: verb, key } = action
-        if (Number(key) > config.keys)
-          return createExpectedGotError([...path, 'key'], `a key from 1 to ${config.keys}`, key)
-        return verb === 'stall' || verb === 'clear'
-          ? validateNodesInActionExist(action, path, replicaNames, expectedReplica)
-          : validateNodesInActionExist(action, path, nodes, expectedNode)
-      },
-    )
+    const actionErrors = actionsAcceptedBySchema<WebTiersAction>(document, isValidAt, [
+      'actions',
+      'may',
+      'solution',
+    ]).flatMap(({ action, path }) => {
+      if ('key' in action && action.key > config.keys)
+        return createExpectedGotError([...path, 'key'], `a key from 1 to ${config.keys}`, action.key)
+      return action.do === 'stall' || action.do === 'clear'
+        ? validateNodesInActionExist(action, path, replicaNames, expectedReplica)
+        : validateNodesInActionExist(action, path, nodes, expectedNode)
+    })
     return [
       ...(config.fanOut > config.shards
         ? [createExpectedGotError('config.fanOut', `at most ${config.shards}, the number of shards`, config.fanOut)]

@@ -1,13 +1,12 @@
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import type { WebTiersConfig } from './config.ts'
+import type { WebTiersScenario } from './config.ts'
 
 /** Formats a probability as `1 in 100`. */
 export const formatProbabilityAsOneInN = (share: number): string =>
   share === 0 ? 'none' : `1 in ${(1 / share).toLocaleString('en', { maximumFractionDigits: 1 })}`
 
-export function describeWebTiersParameters({ config }: Scenario): Record<string, string> {
-  const { shards, replicas, fanOut, cacheSize, warm, skew, slow, hedge_ms, updates } = config as WebTiersConfig
+export function describeWebTiersParameters({ config }: WebTiersScenario): Record<string, string> {
+  const { shards, replicas, fanOut, cacheSize, warm, skew, slow, hedge_ms, updates } = config
   return {
     shards: formatCount(shards, 'shard'),
     replicas: `${formatCount(replicas, 'replica')} per shard`,

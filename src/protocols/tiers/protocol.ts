@@ -4,9 +4,10 @@ import type { Address, ProtocolBehavior } from '../../engine/kernel/role.ts'
 import type { FieldLabels, LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import { createExpectedGotError } from '../../engine/scenario/createExpectedGotError.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { createCacheReplicaRole } from './cacheReplica.ts'
-import { WEB_TIERS_USERS, type WebTiersAction, type WebTiersConfig } from './config.ts'
+import type { WebTiersScenario } from './config.ts'
+import { WEB_TIERS_USERS, type WebTiersAction } from './config.ts'
 import type { WebTiersRole } from './facts.ts'
 import { webTiersScenarioFormat } from './format.ts'
 import { createWebTiersMessageDelaySampler } from './latencies.ts'
@@ -31,7 +32,7 @@ import { createWebServerRole } from './webServer.ts'
  * The model checker's settings. The hedge timer may fire before or after any reply. Statistics such as cache hits are
  * ignored when states are compared, because they never affect a reply.
  */
-const tiersModelCheckSpec: ModelCheckSpec<WebTiersNodeState, WebTiersMessage, WebTiersTimer> = {
+const tiersModelCheckSpec: ModelCheckSpec<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersAction> = {
   classifyTimer: (timer) => (timer.do === 'timeout' ? 'timeout' : 'work'),
   canonicalState(state) {
     if (state.role === 'copy') return { ...state, hits: 0, misses: 0 }
@@ -66,20 +67,25 @@ const tiersFieldLabels: FieldLabels = {
 }
 
 /** The protocol definition of the cloud tiers lab. */
-export const webTiersProtocol: LabProtocol<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersCommand> = {
+export const webTiersProtocol: LabProtocol<
+  WebTiersNodeState,
+  WebTiersMessage,
+  WebTiersTimer,
+  WebTiersCommand,
+  WebTiersScenario
+> = {
   lab: 'tiers',
   format: webTiersScenarioFormat,
   suite: webTiersProperties,
-  listing: ({ config }) => createWebTiersPseudocode(config as WebTiersConfig),
+  listing: ({ config }) => createWebTiersPseudocode(config),
   behavior: createWebTiersBehavior,
-  initialNodes: ({ config }) => createInitialWebTiersNodes(config as WebTiersConfig),
-  instructions: (action) => instructions(action as WebTiersAction),
+  initialNodes: ({ config }) => createInitialWebTiersNodes(config),
+  instructions,
   label: formatWebTiersMessage,
   result: buildWebTiersResult,
   script: {
     checkPreconditions(action, world) {
-      const target =
-        action.do === 'rebuild' ? BACKGROUND_JOBS_NODE : ((action.user as Address | undefined) ?? action.node)
+      const target = action.do === 'rebuild' ? BACKGROUND_JOBS_NODE : 'user' in action ? action.user : action.node
       const needed = action.do === 'recover' ? 'crashed' : 'up'
       return target === undefined || world.status(target) === needed
         ? []
@@ -97,9 +103,9 @@ export const webTiersProtocol: LabProtocol<WebTiersNodeState, WebTiersMessage, W
 }
 
 export function createWebTiersBehavior(
-  scenario: Pick<Scenario, 'config' | 'without'>,
+  scenario: Pick<WebTiersScenario, 'config' | 'without'>,
 ): ProtocolBehavior<WebTiersNodeState, WebTiersMessage, WebTiersTimer, WebTiersCommand> {
-  const config = scenario.config as WebTiersConfig
+  const config = scenario.config
   const code = pseudocodeMutationsOf(scenario)
   const [web, replica] = [createWebServerRole(config, code), createCacheReplicaRole(config, code)]
   const roles = new Map<Address, WebTiersRole<WebTiersNodeState>>([
@@ -117,7 +123,7 @@ export function createWebTiersBehavior(
   }
 }
 
-function instructions(action: WebTiersAction): KernelInstruction<WebTiersCommand>[] {
+function instructions(action: OwnAction<WebTiersAction>): KernelInstruction<WebTiersCommand>[] {
   if (action.do === 'request' || action.do === 'update')
     return [createCommandInstruction(action.user, { do: action.do, key: action.key })]
   return [createCommandInstruction(action.do === 'rebuild' ? BACKGROUND_JOBS_NODE : action.node, { do: action.do })]

@@ -10,6 +10,9 @@ export interface Camera extends Point {
   readonly k: number
 }
 
+/** Shows the whole figure, without zoom or pan. */
+export const DEFAULT_CAMERA: Camera = { k: 1, x: 0, y: 0 }
+
 /** A rectangle given by its four edges, in pixels. */
 export interface PixelBounds {
   readonly left: number

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
 import { haveSameJsonText } from '../../engine/text/canonical.ts'
+import type { TextStorage } from './browserStorage.ts'
 import { DraftStore } from './DraftStore.ts'
 
 export const draftFilesSchema = v.array(v.object({ name: v.string(), text: v.string() }))
@@ -34,13 +35,13 @@ export class CodeDraftStore<Draft extends CodeDraft> {
   /** The id of an earlier draft is the time at which it was saved, in milliseconds. */
   readonly #earlier: DraftStore<Draft>
 
-  constructor(name: string, schema: v.GenericSchema<Draft>) {
+  constructor(name: string, schema: v.GenericSchema<Draft>, storage?: () => TextStorage) {
     // Only validate the stored value. Parsing it would reorder its fields, and equal drafts would then have different
     // JSON.
     const parse = (stored: unknown) => (v.is(schema, stored) ? stored : undefined)
-    this.#drafts = new DraftStore<Stored<Draft>>(`${name}Draft.`, parse)
-    this.#inputs = new DraftStore<CodeDraft['files']>(`${name}Input.`, v.parser(draftFilesSchema))
-    this.#earlier = new DraftStore(`${name}EarlierDraft.`, parse)
+    this.#drafts = new DraftStore<Stored<Draft>>(`${name}Draft.`, parse, storage)
+    this.#inputs = new DraftStore<CodeDraft['files']>(`${name}Input.`, v.parser(draftFilesSchema), storage)
+    this.#earlier = new DraftStore(`${name}EarlierDraft.`, parse, storage)
   }
 
   read(id: string): Draft | undefined {

@@ -1,4 +1,9 @@
-import { requestPersistentStorage, type StorageRefusalNotice, writeToStorage } from './browserStorage.ts'
+import {
+  requestPersistentStorage,
+  type StorageRefusalNotice,
+  type TextStorage,
+  writeToStorage,
+} from './browserStorage.ts'
 
 /** The values that the browser has refused to store, by storage key. They last until the page is closed. */
 export const unsavedDrafts = new Map<string, { readonly text: string; readonly warnsOnUnload: boolean }>()
@@ -16,6 +21,9 @@ function attempt<Result>(action: () => Result): Result | undefined {
   }
 }
 
+export const listStorageKeys = (storage: () => TextStorage): string[] =>
+  attempt(() => Array.from({ length: storage().length }, (_, i) => storage().key(i) ?? '')) ?? []
+
 /**
  * Saves one kind of unfinished work, such as edited code, in the browser's storage. Each draft is stored as JSON under
  * its own key, `clusterscope.<prefix><id>`, so that two tabs do not overwrite each other's drafts.
@@ -23,27 +31,35 @@ function attempt<Result>(action: () => Result): Result | undefined {
 export class DraftStore<Draft> {
   readonly #prefix: string
   readonly #parse: (stored: unknown) => Draft | undefined
-  readonly #storage: () => Storage
+  readonly #storage: () => TextStorage
 
   /** @param parse throws or returns undefined if the stored value is damaged. */
-  constructor(prefix: string, parse: (stored: unknown) => Draft | undefined, storage = () => localStorage) {
+  constructor(
+    prefix: string,
+    parse: (stored: unknown) => Draft | undefined,
+    storage = (): TextStorage => localStorage,
+  ) {
     this.#prefix = `clusterscope.${prefix}`
     this.#parse = parse
     this.#storage = storage
   }
 
+  keyOf(id: string): string {
+    return this.#prefix + id
+  }
+
   read(id: string): Draft | undefined {
-    const unsaved = unsavedDrafts.get(this.#prefix + id)
+    const unsaved = unsavedDrafts.get(this.keyOf(id))
     return unsaved ? attempt(() => this.#parse(JSON.parse(unsaved.text))) : this.readSaved(id)
   }
 
   /** Like `read`, but ignores a value that the browser has refused to store. */
   readSaved(id: string): Draft | undefined {
-    return attempt(() => this.#parse(JSON.parse(this.#storage().getItem(this.#prefix + id) ?? '')))
+    return attempt(() => this.#parse(JSON.parse(this.#storage().getItem(this.keyOf(id)) ?? '')))
   }
 
   listIds(): string[] {
-    const keys = new Set([...unsavedDrafts.keys(), ...(attempt(() => Object.keys(this.#storage())) ?? [])])
+    const keys = new Set([...unsavedDrafts.keys(), ...listStorageKeys(this.#storage)])
     return [...keys].filter((key) => key.startsWith(this.#prefix)).map((key) => key.slice(this.#prefix.length))
   }
 
@@ -54,11 +70,11 @@ export class DraftStore<Draft> {
    * before it closes the page with the value unsaved.
    */
   write(id: string, draft: Draft, isOwnWork = true, notice?: StorageRefusalNotice): boolean {
-    const [key, text] = [this.#prefix + id, JSON.stringify(draft)]
+    const [key, text] = [this.keyOf(id), JSON.stringify(draft)]
     // The notice is not repeated at every keystroke.
     if (writeToStorage(this.#storage, key, text, unsavedDrafts.has(key) ? 'alreadyShown' : notice)) {
       unsavedDrafts.delete(key)
-      if (isOwnWork && this.#storage() === attempt(() => localStorage)) requestPersistentStorage()
+      if (isOwnWork && this.#storage() !== attempt(() => sessionStorage)) requestPersistentStorage()
       return true
     }
     unsavedDrafts.set(key, { text, warnsOnUnload: isOwnWork })
@@ -68,12 +84,12 @@ export class DraftStore<Draft> {
 
   /** Whether the last `write` of this value was refused. */
   isUnsaved(id: string): boolean {
-    return unsavedDrafts.has(this.#prefix + id)
+    return unsavedDrafts.has(this.keyOf(id))
   }
 
   delete(id: string): void {
-    unsavedDrafts.delete(this.#prefix + id)
-    attempt(() => this.#storage().removeItem(this.#prefix + id))
+    unsavedDrafts.delete(this.keyOf(id))
+    attempt(() => this.#storage().removeItem(this.keyOf(id)))
   }
 
   /**
@@ -89,5 +105,8 @@ export class DraftStore<Draft> {
     return () => removeEventListener('storage', listener)
   }
 }
+
+/** Every value in `localStorage`, unvalidated. Its ids are whole keys, without `clusterscope.`. */
+export const storedValues = new DraftStore('', (value) => value)
 
 export const createDraftId = (): string => crypto.getRandomValues(new Uint32Array(2)).join('-')

@@ -1,6 +1,8 @@
 import { isAppCopyIframe } from '../embedded.ts'
 import { type Notice, useNotices } from '../notices.ts'
 
+export type TextStorage = Pick<Storage, 'length' | 'key' | 'getItem' | 'setItem' | 'removeItem'>
+
 /** Tells the user what a reload will lose. */
 export type StorageRefusalNotice = Pick<Notice, 'kind' | 'title' | 'lines'>
 
@@ -14,7 +16,7 @@ let noticeId = 0
 
 /** The only function that writes to the browser's storage. If the write is refused, it shows a notice and returns false. */
 export function writeToStorage(
-  storage: () => Storage,
+  storage: () => TextStorage,
   key: string,
   text: string,
   notice: StorageRefusalNotice | 'alreadyShown' = DEFAULT_NOTICE,
@@ -33,6 +35,14 @@ export function writeToStorage(
     noticeId = show(notice)
     return false
   }
+}
+
+/** Whether the browser refuses every value, unlike a storage that is nearly full. */
+export function isStorageBlocked(): boolean {
+  const key = 'clusterscope.probe'
+  if (!writeToStorage(() => localStorage, key, '', 'alreadyShown')) return true
+  localStorage.removeItem(key)
+  return false
 }
 
 let isPersistenceRequested = false

@@ -11,7 +11,7 @@ const loaded = new Map<string, Scenario>()
 /** Loads a built-in scenario by name. The URL is relative to the page, so the app can be served from any path. */
 export async function loadBuiltInScenario(name: string): Promise<ScenarioLoadResult> {
   const known = loaded.get(name)
-  if (known !== undefined) return { ok: true, scenario: known }
+  if (known !== undefined) return { ok: true, scenario: known, conversions: [], strays: [] }
   const result = await load(new URL(`scenarios/${encodeURIComponent(name)}.json`, document.baseURI))
   if (result.ok) loaded.set(name, result.scenario)
   return result
@@ -26,7 +26,7 @@ export const hasSameKeyStepsAsBuiltIn = ({ beats, basedOn }: Pick<Scenario, 'bea
   areSameKeySteps(beats, getCachedBuiltInScenario(basedOn)?.beats)
 
 async function load(url: URL): Promise<ScenarioLoadResult> {
-  let text: string | undefined
+  let text: Awaited<ReturnType<typeof readResponseText>>
   try {
     const response = await fetch(url)
     if (!response.ok) {
@@ -37,10 +37,11 @@ async function load(url: URL): Promise<ScenarioLoadResult> {
   } catch {
     return failure('The server is not responding.', 'Check your connection, then try again.')
   }
-  if (text === undefined) return failure(`${url.pathname} is too large to load.`)
+  if (typeof text !== 'string') return failure(`${url.pathname} ${text.reason}.`)
   try {
     const parsed = await readScenario(text)
-    return parsed.ok ? await prepareScenarioInBrowser(parsed.scenario) : failure(...formatErrorLines(parsed.errors))
+    if (!parsed.ok) return failure(...formatErrorLines(parsed.errors))
+    return await prepareScenarioInBrowser(parsed.scenario, { isBuiltIn: true })
   } catch {
     return failure('Could not load the lab for this scenario.', 'Check your connection, then try again.')
   }

@@ -1,36 +1,40 @@
 import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { loadScenarioDependencies } from '../../loading/loadScenarioDependencies.ts'
 import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
+import { type PreparedScenario, prepareScenario, type ScenarioEnvironment } from '../../loading/prepareScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
-import { upgradeExampleCode } from '../../upgrade/upgradeExampleCode.ts'
 import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { readResponseText } from './readResponseText.ts'
 
 export type ScenarioLoadResult =
-  | { readonly ok: true; readonly scenario: Scenario }
-  | { readonly ok: false; readonly lines: readonly string[] }
+  | ({ readonly ok: true } & PreparedScenario)
+  | { readonly ok: false; readonly lines: readonly string[]; readonly isCodeError?: boolean }
 
 const texts = new Map<string, string>()
 
-/**
- * Loads the files that a scenario refers to, and precomputes the results of its user functions. Every file, link and
- * lecture passes through here before anything is simulated, so this function also applies the page's limits.
- */
-export async function prepareScenarioInBrowser(scenario: Scenario): Promise<ScenarioLoadResult> {
+/** Calls `prepareScenario` with the page's files, clock and limits. The user's functions first run in a worker. */
+export async function prepareScenarioInBrowser(
+  written: Scenario,
+  { isBuiltIn, beforeSimulation }: Pick<ScenarioEnvironment, 'isBuiltIn' | 'beforeSimulation'> = {},
+): Promise<ScenarioLoadResult> {
   try {
-    const prepared = await loadScenarioDependencies(await upgradeExampleCode(scenario), {
+    const prepared = await prepareScenario(written, {
+      isBuiltIn,
       readFile: fetchTextFile,
       now: () => performance.now(),
+      async beforeSimulation(scenario) {
+        assertScenarioFitsInBrowser(getLoadedProtocol(scenario.lab), scenario)
+        await beforeSimulation?.(scenario)
+        const controller = new AbortController()
+        await precomputeUserFunctionResults(scenario, controller)
+        if (controller.signal.aborted) throw new Error('You canceled the run before its code finished.')
+      },
     })
-    assertScenarioFitsInBrowser(getLoadedProtocol(prepared.lab), prepared)
-    const controller = new AbortController()
-    await precomputeUserFunctionResults(prepared, controller)
-    if (controller.signal.aborted) return { ok: false, lines: ['You canceled the run before its code finished.'] }
-    return { ok: true, scenario: prepared }
+    return { ok: true, ...prepared }
   } catch (error) {
-    return { ok: false, lines: [thrownErrorMessage(error)] }
+    return { ok: false, lines: [thrownErrorMessage(error)], isCodeError: error instanceof UserCodeError }
   }
 }
 
@@ -51,7 +55,7 @@ export async function fetchTextFile(name: string): Promise<string> {
     throw new Error(`This HTML file does not include ${name}, and it cannot load other files.`)
   if (!response.ok) throw new Error(`The server returned status ${response.status} for ${name}.`)
   const text = await readResponseText(response, MAX_SCENARIO_CHARACTERS)
-  if (text === undefined) throw new Error(`${name} is too large to load.`)
+  if (typeof text !== 'string') throw new Error(`${name} ${text.reason}.`)
   texts.set(name, text)
   return text
 }

@@ -1,3 +1,4 @@
+import { keyStepWithoutKind } from '../../engine/lecture/lecture.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
@@ -53,7 +54,7 @@ export function hasKeySteps(opened: LoadedRun): boolean {
  * that step onward, so they are not shown.
  */
 export const firstStepWithOutdatedHeadlines = (opened: LoadedRun): number =>
-  firstStepChangedByUser(opened, lectureKeyStepsOf(opened)?.stop.beats)
+  firstStepChangedByUser(opened, lectureKeyStepsOf(opened)?.stop.beats.map(keyStepWithoutKind))
 
 /**
  * Returns the key steps in the recorded part of a run. They normally come from the lecture's stop or from the scenario

@@ -1,5 +1,7 @@
 import type { LectureStop } from '../../engine/lecture/lecture.ts'
-import type { Scenario, ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
+import { messageNameOfAction } from '../../engine/run/commonActions.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { serializeRunParameters } from '../../narration/story/editDescription.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import type { SessionSnapshot } from '../session/openRun.ts'
@@ -11,7 +13,7 @@ import type { SessionSnapshot } from '../session/openRun.ts'
 export interface LectureKeySteps {
   readonly stop: LectureStop
   /** The key step that the lecture has reached. Several key steps of a stop can show the same step of the run. */
-  readonly current: ScenarioKeyStep | undefined
+  readonly current: LectureKeyStep | undefined
   /** Opens a key step of the stop. Called when the user clicks its dot in the footer. */
   onSelect(index: number): void
 }
@@ -54,7 +56,10 @@ function serializeRun(scenario: Scenario): string {
   return getOrCompute(serializedRuns, scenario, () => {
     const actions = scenario.actions.map((action) =>
       Object.entries(action)
-        .filter(([field]) => !(field === 'at_step' && action.at_event) && !(field === 'message' && action.message_name))
+        .filter(
+          ([field]) =>
+            !(field === 'at_step' && action.at_event) && !(field === 'message' && messageNameOfAction(action)),
+        )
         .sort(([a], [b]) => a.localeCompare(b)),
     )
     return JSON.stringify([scenario.lab, serializeRunParameters(scenario), actions])

@@ -1,5 +1,5 @@
 import { formatErrorSentences, type ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { describeAllowedChallengeActions } from '../../narration/challengeMoves.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../notices.ts'
@@ -53,9 +53,9 @@ function editRedirected(
  * @param cursor the step to show afterward. By default, the current step number is kept if possible. In Key steps mode,
  * the default is the first key step. With the settings of presenter mode, it is the same moment in the new run.
  */
-export function editScenario<Config>(
+export function editScenario<Config, Action extends ScenarioAction = ScenarioAction>(
   parameterName: string,
-  change: (scenario: Scenario<Config>) => Scenario,
+  change: (scenario: Scenario<Config, Action>) => Scenario,
   cursor?: number,
 ): void {
   const opened = getRunBeingEdited()
@@ -67,7 +67,7 @@ export function editScenario<Config>(
   }
   if (editTarget === undefined) stopPlayback()
   const builtIn = opened?.source.builtIn
-  const edited = (old: Scenario) => asEdited(old, change(old as Scenario<Config>), builtIn)
+  const edited = (old: Scenario) => asEdited(old, change(old as Scenario<Config, Action>), builtIn)
   const keepsMoment = mainView.getState().isChangingSettings && !editTarget && cursor === undefined
   const restarts = !keepsMoment && !editTarget && !cursor && isSteppingByKeySteps() && opened && hasKeySteps(opened)
   const errors = editTarget

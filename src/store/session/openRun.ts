@@ -1,7 +1,7 @@
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { PseudocodeProcedure } from '../../engine/run/protocol.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
+import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import type { BranchId, BranchTree } from './branchTree.ts'
 
@@ -22,8 +22,9 @@ export interface SessionSnapshot {
  * The run that a session shows, with its recording and current frame. `State` and `Config` are the lab's types for a
  * node's state and for the scenario's settings.
  */
-export interface LoadedRun<State = unknown, Config = unknown> extends SessionSnapshot {
-  readonly scenario: Scenario<Config>
+export interface LoadedRun<State = unknown, Config = unknown, Action extends ScenarioAction = ScenarioAction>
+  extends SessionSnapshot {
+  readonly scenario: Scenario<Config, Action>
   readonly listing: readonly PseudocodeProcedure[]
   readonly recording: Recording<State>
   /** Number of steps recorded so far. */
@@ -41,8 +42,10 @@ export const lastStepCausedByAction = ({ steps }: Recording): number =>
 export const builtInScenarioNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
   source.builtIn ?? scenario.basedOn
 
-export const scenarioOfCurrentBranch = <Config>({ tree, branch }: LoadedRun<unknown, Config>) =>
-  tree.branch(branch).scenario as Scenario<Config>
+export const scenarioOfCurrentBranch = <Config, Action extends ScenarioAction>({
+  tree,
+  branch,
+}: LoadedRun<unknown, Config, Action>) => tree.branch(branch).scenario as Scenario<Config, Action>
 
 /** Returns the run as it would be at another step, without changing the session. */
 export const runAtStep = (opened: LoadedRun, cursor: number): LoadedRun => ({

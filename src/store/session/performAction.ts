@@ -1,5 +1,6 @@
+import { isMessageAction } from '../../engine/run/commonActions.ts'
 import { formatErrorSentences } from '../../engine/scenario/createExpectedGotError.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showErrorNotice } from '../notices.ts'
 import { drawnStepAt, stopPlayback, usePlayer } from '../player/player.ts'
 import { useCurrentLectureStopStore } from '../presentedStop.ts'
@@ -14,7 +15,7 @@ import { getRunOfMainSession, mainSession } from './session.ts'
  * @param context sentences to show before the errors.
  */
 export function performAction(
-  action: ScenarioAction | readonly ScenarioAction[],
+  action: UnvalidatedAction | readonly UnvalidatedAction[],
   steps = 1,
   context: readonly string[] = [],
 ): boolean {
@@ -23,7 +24,7 @@ export function performAction(
   if (shown === undefined) return false
   // A key step may draw its message before the delivery, and the action must not come too late for that message.
   // At the end of a run, a suggested action continues the run.
-  const isAfterEnd = shown.cursor === shown.length && [action].flat()[0]?.message === undefined
+  const isAfterEnd = shown.cursor === shown.length && !isMessageAction([action].flat()[0])
   const cursor = isAfterEnd ? shown.cursor : drawnStepAt(shown, shown.cursor)
   // In a lecture, the rest of the script would surprise the class. A task is checked with the script's later requests.
   const { topic, task } = useCurrentLectureStopStore.getState()
@@ -36,6 +37,6 @@ export function performAction(
 }
 
 /** Applies the actions and plays the steps that follow them, because the user wants to see the effect. */
-export function performActionsAndPlay(actions: readonly ScenarioAction[]): void {
+export function performActionsAndPlay(actions: readonly UnvalidatedAction[]): void {
   if (performAction(actions)) usePlayer.getState().resume()
 }

@@ -1,4 +1,5 @@
 import type { MessageRecord } from '../../engine/record/step.ts'
+import { isAction, isMessageAction, messageNameOfAction } from '../../engine/run/commonActions.ts'
 import { remapUserActionsByEventName, withEventNames } from '../../engine/run/realignActions.ts'
 import { ScenarioRun } from '../../engine/run/run.ts'
 import { attachEventTraceToRun, runAndTraceEvents } from '../../engine/run/runTrace.ts'
@@ -12,6 +13,7 @@ import {
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import { findById, maxOverItems, withoutItem, withoutItems } from '../../engine/text/collections.ts'
+import { fillInSubjectsOfScenario } from '../../loading/fillInSubjects.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import {
@@ -41,7 +43,9 @@ function scriptedActionsOf(protocol: AnyProtocol, original: Scenario | undefined
 
 /** Whether two actions are of the same kind and apply to the same message, or both apply to no message. */
 const isEquivalentAction = (a: ScenarioAction, b: ScenarioAction): boolean =>
-  a.do === b.do && a.message_name === b.message_name && (a.at_step === undefined) === (b.at_step === undefined)
+  a.do === b.do &&
+  messageNameOfAction(a) === messageNameOfAction(b) &&
+  (a.at_step === undefined) === (b.at_step === undefined)
 
 const includesAction = (list: readonly ScenarioAction[], action: ScenarioAction): boolean =>
   list.some((item) => isEquivalentAction(item, action))
@@ -64,7 +68,7 @@ function restoreScriptedActions(scenario: Scenario, script: readonly ScenarioAct
   for (const one of script) {
     const found = actions.findIndex((action, i) => i >= next && isEquivalentAction(action, one))
     if (found >= 0) next = found + 1
-    else if (one.message !== undefined && precedesUserActions(one)) actions.splice(next++, 0, one)
+    else if (isMessageAction(one) && precedesUserActions(one)) actions.splice(next++, 0, one)
   }
   return { ...scenario, actions }
 }
@@ -112,7 +116,7 @@ export function applyUserActions(
     )
   const refused = validateChallengeActions(opened, actions)
   if (refused.length > 0) return { ok: false, errors: refused }
-  if (first.do === 'deliver' && opened.scenario.network.fifo && hasEarlierMessageInChannel(opened, first.message))
+  if (isAction(first, 'deliver') && opened.scenario.network.fifo && hasEarlierMessageInChannel(opened, first.message))
     return {
       ok: false,
       errors: [{ path: '', text: 'The channel is FIFO, so its earlier messages must arrive first.' }],
@@ -148,7 +152,7 @@ export function applyUserActions(
 export const compareMessageArrival = (a: MessageRecord, b: MessageRecord): number =>
   (a.dueAt_us ?? 0) - (b.dueAt_us ?? 0) || a.id - b.id
 
-function hasEarlierMessageInChannel({ frame }: LoadedRun, messageId: unknown): boolean {
+function hasEarlierMessageInChannel({ frame }: LoadedRun, messageId: number): boolean {
   const message = findById(frame.inFlight, messageId)
   if (message === undefined) return false
   return frame.inFlight.some(
@@ -221,10 +225,10 @@ export function applyScenarioEdit(
   if (!checked.ok) return checked
   const { scenario: placed, strays } = remapUserActionsByEventName(
     protocol,
-    withScenarioFiles(checked.scenario, changed.files),
+    withScenarioFiles(fillInSubjectsOfScenario(checked.scenario), changed.files),
     shown,
   )
-  const removed = strays.filter(({ message }) => message !== undefined)
+  const removed = strays.filter(isMessageAction)
   const scenario = removed.length === 0 ? placed : { ...placed, actions: withoutItems(placed.actions, removed) }
   const succeed = (
     edited: Scenario,
@@ -277,9 +281,7 @@ function classifyRemovedActions(
   const isUserAction = (action: ScenarioAction) =>
     script.length > 0 ? !includesAction(script, action) : includesAction(userActions, action)
   if (removed.some(isUserAction)) return 'byHand'
-  return actions.some((action) => action.message !== undefined && !isUserAction(action))
-    ? 'someOfScript'
-    : 'allOfScript'
+  return actions.some((action) => isMessageAction(action) && !isUserAction(action)) ? 'someOfScript' : 'allOfScript'
 }
 
 export function toSessionSnapshot({

@@ -1,6 +1,7 @@
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { isEmptyRecord } from '../../engine/text/collections.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
+import { readBranchOfLink } from '../../loading/readUserActions.ts'
 import type { BranchDefinition, CounterexampleReplaySettings } from '../session/branchTree.ts'
 
 /**
@@ -29,7 +30,7 @@ export function parseBranchDefinitionsInLink(found: unknown): readonly BranchDef
     return `The link has ${found.length} branches (alternative runs), but the limit is ${MAX_BRANCHES}.`
   const origins: BranchDefinition[] = []
   for (const [i, entry] of found.entries()) {
-    const { parent, action, later = [], way, scriptLength, ...rest } = fieldsOf(entry)
+    const { parent, action, later = [], way, scriptLength, ...rest } = readBranchOfLink(entry)
     if (!isIntegerUpTo(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
     if (!hasStep(action)) return `The link is damaged: it does not say at which step branch ${i + 1} starts.`
     if (!Array.isArray(later) || later.length > MAX_BRANCHES || !later.every(hasStep)) {

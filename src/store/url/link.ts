@@ -1,17 +1,18 @@
+import { eventHashOfStep, isEventHash } from '../../engine/run/eventHash.ts'
 import type { EventTraceOfRun } from '../../engine/run/stableNamesOfSteps.ts'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
-import { MAX_SCENARIO_CHARACTERS, validateScenario } from '../../engine/scenario/parse.ts'
+import { MAX_SCENARIO_CHARACTERS } from '../../engine/scenario/parse.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
 import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { isNotUndefined, withoutItems } from '../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
-import { scenarioFormats } from '../../narration/registry.ts'
+import { readScenarioDocument } from '../../loading/readScenario.ts'
 import { hasSameKeyStepsAsBuiltIn } from '../loading/builtInScenarios.ts'
 import type { SteppingMode } from '../player/stops.ts'
 import type { BranchDefinition, BranchId } from '../session/branchTree.ts'
 import type { ScenarioSource } from '../session/openRun.ts'
 import { areBranchesWithinSizeLimits, isIntegerUpTo, parseBranchDefinitionsInLink } from './branchValidation.ts'
-import { eventHashOfStep, isEventHash } from './eventHash.ts'
+import { moveSpeakerNotesToTab, withSpeakerNotesOfTab } from './speakerNotesOfTab.ts'
 import { compressForUrl, decompressFromUrl } from './urlCompression.ts'
 
 /** The maximum length of a link that is written or read, in characters. */
@@ -22,7 +23,7 @@ export const MAX_LINK_LENGTH = 200_000
  */
 const MAX_PACKED_LENGTH = 2_000_000
 
-/** The format version of the compressed data in links. Version 1 identifies steps only by number. */
+/** The format version of the compressed data in links. */
 const VERSION = 2
 
 /** The final URL segment for each stepping mode. */
@@ -54,11 +55,8 @@ export interface ParsedLink {
   readonly event: string | undefined
   readonly branches: readonly BranchDefinition[]
   readonly branch: BranchId
-  /**
-   * Whether the link numbers its steps and messages as the first version of Clusterscope did. `upgradeLegacyLink`
-   * converts such a link.
-   */
-  readonly usesV1Numbering: boolean
+  /** The link's format version, if it states one. `readLinkPosition` needs it to find the step. */
+  readonly version: number | undefined
   /** In a run that combines several systems, the id of the system (layer) to show. */
   readonly layer?: string
   /** The stepping mode, if the link names one. */
@@ -179,38 +177,35 @@ const EMPTY_LINK: ParsedLink = {
   event: undefined,
   branches: [],
   branch: 0,
-  usesV1Numbering: true,
+  version: undefined,
 }
 
 /** Parses a path without its layer and stepping mode. Throws a `LinkParseException` if the path is invalid. */
 function parseRunPath(path: string): ParsedLink {
   const [before, lab, name, step, last, ...rest] = path.split('/')
-  if (before !== '' || rest.length > 0) reject('invalid', 'The link does not point to a page of Clusterscope.')
+  if (before !== '' || path.includes('//') || rest.length > 0)
+    reject('invalid', 'The link does not point to a page of Clusterscope.')
   if (!lab) return EMPTY_LINK
   if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab)) reject('invalid', 'The lab name in the link is invalid.')
   if (!name) return { ...EMPTY_LINK, lab }
-  const { scenario, isOld } = readScenario(lab, name)
+  const { scenario, version } = readScenario(lab, name)
   if (step && !/^\d{1,9}$/.test(step)) reject('invalid', 'The step in the link is not a number.')
   const link = { ...EMPTY_LINK, lab, scenario, cursor: Number(step ?? 0) }
-  if (!last) return { ...link, usesV1Numbering: isOld }
-  return isEventHash(last) ? { ...link, event: last, usesV1Numbering: false } : { ...link, ...readBranches(last) }
+  if (!last) return { ...link, version }
+  return isEventHash(last) ? { ...link, event: last, version: VERSION } : { ...link, ...readBranches(last) }
 }
 
-/**
- * Parses the scenario segment of a link. `isOld` is true if the link may come from the first version of Clusterscope,
- * which numbered steps differently.
- */
-function readScenario(lab: string, name: string): { scenario: LinkedScenario; isOld: boolean } {
-  // Some programs encode the tilde in a link as %7E.
-  const packed = /^(?:~|%7E)(.*)$/i.exec(name)?.[1]
+/** Parses the scenario segment of a link. */
+function readScenario(lab: string, name: string): { scenario: LinkedScenario; version?: number } {
+  const packed = /^~(.*)$/.exec(name)?.[1]
   if (packed === undefined) {
     if (!/^[a-z0-9][a-z0-9-]{0,99}$/i.test(name)) reject('invalid', 'The scenario name in the link is invalid.')
-    return { scenario: { kind: 'builtIn', name }, isOld: true }
+    return { scenario: { kind: 'builtIn', name } }
   }
   const { scenario, v } = readPacked(packed, 'scenario', ['scenario'])
   if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab)
     reject('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`)
-  const checked = validateScenario(scenario, scenarioFormats)
+  const checked = readScenarioDocument(withSpeakerNotesOfTab(scenario))
   if (!checked.ok) {
     if (checked.errors.some(({ code }) => code === 'newerVersion')) reject('newer')
     throw new LinkParseException({
@@ -218,10 +213,10 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; is
       document: scenario,
     })
   }
-  return { scenario: { kind: 'own', scenario: checked.scenario }, isOld: v === 1 }
+  return { scenario: { kind: 'own', scenario: checked.scenario }, version: v }
 }
 
-function readBranches(packed: string): Pick<ParsedLink, 'branches' | 'branch' | 'event' | 'usesV1Numbering'> {
+function readBranches(packed: string): Pick<ParsedLink, 'branches' | 'branch' | 'event' | 'version'> {
   const { v, branches, current, event } = readPacked(packed, 'branches', ['branches', 'current'], ['event'])
   const origins = parseBranchDefinitionsInLink(branches)
   if (typeof origins === 'string') reject('invalid', origins)
@@ -231,7 +226,7 @@ function readBranches(packed: string): Pick<ParsedLink, 'branches' | 'branch' | 
     branches: origins,
     branch: current,
     event: typeof event === 'string' && isEventHash(event) ? event : undefined,
-    usesV1Numbering: v === 1,
+    version: v,
   }
 }
 
@@ -244,7 +239,7 @@ function readPacked(
   part: string,
   fields: readonly string[],
   optional: readonly string[] = [],
-): Record<string, unknown> {
+): Record<string, unknown> & { readonly v: number } {
   const unpacked = decompressFromUrl(packed, MAX_SCENARIO_CHARACTERS)
   if (!unpacked.ok) {
     const messages = {
@@ -260,7 +255,7 @@ function readPacked(
   const requiredFields = withoutItems(Object.keys(value), optional)
   if ((value.v !== 1 && value.v !== VERSION) || requiredFields.sort().join() !== ['v', ...fields].sort().join())
     reject('invalid')
-  return value
+  return { ...value, v: value.v }
 }
 
 /** The notice about an invalid link lists only this many errors, because nobody repairs a link manually. */
@@ -302,8 +297,11 @@ function packedScenario(scenario: Scenario): string | undefined {
   const known = packedScenarios.get(scenario)
   if (known !== undefined) return known.name
   // Omit key steps that are inherited from the original scenario, to keep the link short enough for a QR code.
-  const { beats: _, ...withoutKeySteps } = scenario
-  const document = toScenarioDocument(hasSameKeyStepsAsBuiltIn(scenario) ? withoutKeySteps : scenario)
+  const { beats, ...withoutKeySteps } = scenario
+  const hasOwnKeySteps = beats !== undefined && !hasSameKeyStepsAsBuiltIn(scenario)
+  const document = toScenarioDocument(
+    hasOwnKeySteps ? { ...scenario, beats: moveSpeakerNotesToTab(beats) } : withoutKeySteps,
+  )
   const isLarge = isTooLargeToPack(JSON.stringify(document))
   const name = isLarge ? undefined : `~${compressForUrl({ v: VERSION, scenario: document })}`
   packedScenarios.set(scenario, { name })

@@ -1,38 +1,16 @@
-/**
- * Repairs a link path that an email or chat program has altered. Undoes single or double percent-encoding, removes line
- * breaks and reply quoting, and strips trailing punctuation, brackets and chat formatting characters.
- */
+/** Undoes the percent-encoding of an email or chat program, and removes the punctuation of the sentence after the link. */
 export function repairLinkPath(found: string): string {
   const path = percentDecode(found)
-    .replaceAll('&amp;', '&')
-    // Remove whitespace, invisible characters, reply quoting and escapes. A valid path contains none of these.
-    .replace(/=?[\s\u00ad\u200b-\u200d\u2060\ufeff>\\]+/g, '')
-    .replace(/^[^\w~]*/, '/')
-    .replace(/\/{2,}/g, '/')
-    .replace(/[^\w~=+-]+$/, '')
-    .replace(/(\/\d+)[_-]+$/, '$1')
-  return path === '' ? '/' : path.split('/').map(withoutSoftBreaks).join('/')
+  // A regular expression that is anchored only at the end takes quadratic time, and links are untrusted.
+  const end = path.split('').findLastIndex((character) => /[\w~=+-]/.test(character))
+  return path.slice(0, end + 1).replace(/(\/\d+)[_-]+$/, '$1') || '/'
 }
 
-/** Undoes repeated percent-encoding. Both the sending program and the displaying program may have encoded the link. */
-function percentDecode(text: string): string {
-  let path = text
-  for (let i = 0; i < 3 && /%[0-9a-f]{2}/i.test(path); i++) {
-    try {
-      path = decodeURIComponent(path)
-    } catch {
-      // The path has a lone percent sign or an incomplete character. Decode only the ASCII escapes.
-      path = path.replace(/%([2-7][0-9a-f])/gi, (_, code: string) => String.fromCharCode(Number.parseInt(code, 16)))
-      break
-    }
+function percentDecode(path: string): string {
+  try {
+    return decodeURIComponent(path)
+  } catch {
+    // The path keeps its incomplete escape, so its parser reports the damage.
+    return path
   }
-  return path
-}
-
-/**
- * Removes the "=" that an email program adds where it wraps a long line (quoted-printable encoding). The browser
- * removes the line break but keeps the "=".
- */
-function withoutSoftBreaks(part: string): string {
-  return /^[~e][\w=-]{60,}$/.test(part) ? part.replaceAll('=', '') : part
 }

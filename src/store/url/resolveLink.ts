@@ -9,11 +9,10 @@ import {
   withScenarioFiles,
 } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { type LinkPosition, readLinkPosition } from '../../loading/readLinkPosition.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../narration/registry.ts'
-import { findEventNamesForOldLink } from '../../upgrade/upgradeLink.ts'
 import { type BranchDefinition, type BranchId, BranchTree } from '../session/branchTree.ts'
 import { areBranchesWithinSizeLimits } from './branchValidation.ts'
-import { hashEventName } from './eventHash.ts'
 import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
 
 /**
@@ -23,17 +22,12 @@ import { createLinkError, type LinkError, type ParsedLink } from './link.ts'
 const MAX_STEPS = 1_000_000
 
 /**
- * The scenario, branch and step that a link refers to. Step numbers can change between versions of Clusterscope, so
+ * The branch and the step that a link refers to. Step numbers can change between versions of Clusterscope, so
  * they are adjusted to the current version.
  */
-export interface ResolvedLinkTarget {
-  /** The link's scenario, with each user action placed after the same event as when the link was created. */
-  readonly scenario: Scenario
+export interface ResolvedLinkTarget extends Omit<LinkPosition<BranchDefinition>, 'branches'> {
   readonly tree: BranchTree
   readonly branch: BranchId
-  readonly cursor: number
-  /** The hash of the event to show. `cursor` is the step number that the event had when the link was created. */
-  readonly event: string | undefined
   /** Whether an action refers to an event that no longer occurs. Such an action keeps its step number. */
   readonly hasUnmatchedActions: boolean
 }
@@ -42,40 +36,28 @@ export interface ResolvedLinkTarget {
  * Finds the position of a link in its scenario. User actions are validated as in a scenario file, and placed after the
  * same events as when the link was created.
  *
- * @param written the scenario as stored in the link.
+ * @param scenario the link's scenario, ready to run.
  * @param builtIn the name of the scenario, if it is built in.
  */
 export async function resolveLink(
   link: ParsedLink,
-  written: Scenario,
+  scenario: Scenario,
   builtIn: string | undefined,
 ): Promise<ResolvedLinkTarget | LinkError> {
-  if (!areBranchesWithinSizeLimits(written, link.branches)) {
+  if (!areBranchesWithinSizeLimits(scenario, link.branches)) {
     return createLinkError('tooLarge', 'The link has too many branches (alternative runs) for such a long scenario.')
   }
-  const { branches, cursor, event } = await upgradeLegacyLink(link, builtIn, written)
+  const { branches, cursor, event, wasUpgraded } = await readLinkPosition(link, scenario, builtIn)
   try {
-    const { scenario, strays } = remapUserActionsByEventName(getLoadedProtocol(written.lab), written)
     const built = buildBranchTree(scenario, branches)
     if ('kind' in built) return built
-    const hasStrays = built.hasUnmatchedActions || strays.length > 0
     const moved = event === undefined ? stepOffset(link.branches, built.tree, link.branch, cursor) : 0
-    return { ...built, scenario, hasUnmatchedActions: hasStrays, branch: link.branch, cursor: cursor + moved, event }
+    return { ...built, branch: link.branch, cursor: cursor + moved, event, wasUpgraded }
   } catch (error) {
     if (error instanceof UserCodeError)
-      return { ...createLinkError('invalid', error.message), document: toScenarioDocument(written) }
+      return { ...createLinkError('invalid', error.message), document: toScenarioDocument(scenario) }
     return createLinkError('invalid', 'The branches (alternative runs) in the link could not be simulated.')
   }
-}
-
-/** Adds event names to a link of the first release. Returns any other link unchanged. */
-export async function upgradeLegacyLink(
-  link: ParsedLink,
-  builtIn: string | undefined,
-  scenario: Scenario,
-): Promise<Pick<ParsedLink, 'branches' | 'cursor' | 'event'>> {
-  const named = link.usesV1Numbering ? await findEventNamesForOldLink(link, builtIn, scenario) : undefined
-  return named ? { ...link, branches: named.branches, event: named.event && hashEventName(named.event) } : link
 }
 
 /**

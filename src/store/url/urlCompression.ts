@@ -1,4 +1,6 @@
-import { Inflate, zlibSync } from 'fflate'
+import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js'
+import { zlibSync } from 'fflate'
+import { inflateUpTo } from '../../loading/inflateUpTo.ts'
 
 /** The decompressed value, or the reason that decompression failed. */
 export type DecompressionResult =
@@ -10,15 +12,10 @@ const TRUNCATED: DecompressionResult = { ok: false, reason: 'truncated' }
 
 const HEADER_bytes = 2
 const CHECKSUM_bytes = 4
-/**
- * The input is decompressed in chunks of this size, and the output size is checked after each chunk. Deflate expands
- * data at most about 1,000 times, so the output exceeds its limit by at most about 1 MB.
- */
-const CHUNK_bytes = 1024
 
 /** Serializes a value as JSON, compresses it with zlib, and encodes the result as URL-safe base64. */
 export function compressForUrl(value: unknown): string {
-  return toBase64Url(zlibSync(new TextEncoder().encode(JSON.stringify(value)), { level: 9 }))
+  return toBase64url(zlibSync(new TextEncoder().encode(JSON.stringify(value)), { level: 9 }))
 }
 
 /**
@@ -27,14 +24,13 @@ export function compressForUrl(value: unknown): string {
  */
 export function decompressFromUrl(text: string, maxBytes: number): DecompressionResult {
   if (!/^[\w-]*$/.test(text)) return INVALID
-  // The length of valid base64 text is never 1 more than a multiple of 4.
-  if (text.length % 4 === 1) return TRUNCATED
-  const bytes = fromBase64Url(text)
-  if (bytes.length <= HEADER_bytes + CHECKSUM_bytes) return TRUNCATED
+  const bytes = decodeBase64(text)
+  if (bytes === undefined || bytes.length <= HEADER_bytes + CHECKSUM_bytes) return TRUNCATED
   if (!isZlibHeader(bytes)) return INVALID
   try {
-    const inflated = inflate(bytes.subarray(HEADER_bytes, -CHECKSUM_bytes), maxBytes)
-    if (inflated === undefined) return { ok: false, reason: 'tooLarge' }
+    const output = inflateUpTo(bytes.subarray(HEADER_bytes, -CHECKSUM_bytes), maxBytes)
+    if (output.size > maxBytes) return { ok: false, reason: 'tooLarge' }
+    const inflated = output.toBytes()
     const checksum = new DataView(bytes.buffer, bytes.byteLength - CHECKSUM_bytes).getUint32(0)
     if (adler32(inflated) !== checksum) return INVALID
     return { ok: true, value: JSON.parse(new TextDecoder('utf-8', { fatal: true }).decode(inflated)) }
@@ -43,27 +39,13 @@ export function decompressFromUrl(text: string, maxBytes: number): Decompression
   }
 }
 
-/**
- * Returns the inflated bytes, or undefined if they exceed `maxBytes`. Throws if the input is not valid deflate data.
- */
-function inflate(bytes: Uint8Array, maxBytes: number): Uint8Array | undefined {
-  const chunks: Uint8Array[] = []
-  let size = 0
-  const stream = new Inflate((chunk) => {
-    chunks.push(chunk)
-    size += chunk.length
-  })
-  for (let at = 0; at < bytes.length; at += CHUNK_bytes) {
-    stream.push(bytes.subarray(at, at + CHUNK_bytes), at + CHUNK_bytes >= bytes.length)
-    if (size > maxBytes) return undefined
+/** Returns undefined if the text ends in the middle of a byte. */
+function decodeBase64(text: string): Uint8Array | undefined {
+  try {
+    return fromBase64url(text)
+  } catch {
+    return undefined
   }
-  const whole = new Uint8Array(size)
-  let at = 0
-  for (const chunk of chunks) {
-    whole.set(chunk, at)
-    at += chunk.length
-  }
-  return whole
 }
 
 /** A zlib header has compression method 8 and no preset dictionary, and its two bytes form a multiple of 31. */
@@ -86,14 +68,4 @@ function adler32(bytes: Uint8Array): number {
     b = (b + a) % PRIME
   }
   return b * 65536 + a
-}
-
-function toBase64Url(bytes: Uint8Array): string {
-  let text = ''
-  for (const byte of bytes) text += String.fromCharCode(byte)
-  return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replace(/=+$/, '')
-}
-
-function fromBase64Url(text: string): Uint8Array {
-  return Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0))
 }

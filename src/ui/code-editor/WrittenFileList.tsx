@@ -1,3 +1,4 @@
+import { fromBase64 } from '@exodus/bytes/base64.js'
 import { Download } from 'lucide-react'
 import { useState } from 'react'
 import { WRITTEN_FILE_LIMITS, type WrittenFile } from '../../engine/scenario/writtenFiles.ts'
@@ -32,7 +33,7 @@ export function WrittenFileList({ files, omittedCount = 0 }: WrittenFileListProp
 }
 
 function download({ name, text, base64 = '' }: WrittenFile): void {
-  const content = text ?? Uint8Array.from(atob(base64), (character) => character.charCodeAt(0))
+  const content = text ?? fromBase64(base64)
   // With a text type, browsers add .txt to a name such as part-00000.
   downloadFile(name.slice(name.lastIndexOf('/') + 1), 'application/octet-stream', content)
 }

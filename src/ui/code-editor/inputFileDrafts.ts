@@ -1,5 +1,7 @@
+import { escapeDataFile } from '../../engine/input/dataFile.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { readTextFile } from '../../store/loading/readTextFile.ts'
+import { readStreamUpTo } from '../../store/loading/readResponseText.ts'
+import { readFileBytes, readTextFile } from '../../store/loading/readTextFile.ts'
 
 export interface InputFileDraft {
   readonly name: string
@@ -42,34 +44,34 @@ export function appendFileKeepingItsName(files: readonly InputFileDraft[], file:
 
 /** Stops as soon as the content exceeds `maxBytes`, because a small file can expand to gigabytes. */
 async function decompressGzipFile(file: File, maxBytes: number): Promise<File> {
-  const reader = file.stream().pipeThrough(new DecompressionStream('gzip')).getReader()
-  const chunks: BlobPart[] = []
-  for (let size = 0; size <= maxBytes; ) {
-    const { done, value } = await reader.read().catch(() => {
+  const content = await readStreamUpTo(file.stream().pipeThrough(new DecompressionStream('gzip')), maxBytes).catch(
+    () => {
       throw new Error(`The browser could not decompress ${file.name}. Unpack the file, and open it again.`)
-    })
-    if (done) return new File(chunks, file.name)
-    chunks.push(value)
-    size += value.length
-  }
-  void reader.cancel().catch(() => {})
+    },
+  )
+  if (content !== undefined) return new File([content], file.name)
   throw new Error(`${file.name} holds more than ${maxBytes / 1e6} MB of text, which is the limit.`)
 }
 
 /**
  * Reads the files that the user chose, one after another, and decompresses .gz files. Returns a message for each file
  * that cannot be read.
+ *
+ * @param isForPython a Python program can open its data files in any encoding, so they keep their bytes.
  */
 export async function readChosenInputFiles(
   chosen: readonly File[],
   maxBytes: number,
+  isForPython: boolean,
   onRead: (file: InputFileDraft) => void,
 ): Promise<string[]> {
   const messages: string[] = []
   for (const file of chosen) {
     try {
       const plain = file.name.endsWith('.gz') ? await decompressGzipFile(file, maxBytes) : file
-      onRead({ name: file.name, text: await readTextFile(plain, maxBytes) })
+      const isData = isForPython && !isPythonFileName(file)
+      const text = isData ? escapeDataFile(await readFileBytes(plain, maxBytes)) : await readTextFile(plain, maxBytes)
+      onRead({ name: file.name, text })
     } catch (thrown) {
       messages.push(thrownErrorMessage(thrown))
     }

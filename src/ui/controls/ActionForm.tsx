@@ -1,5 +1,5 @@
 import { type FormEvent, Fragment, use, useId, useRef, useState } from 'react'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { BREAKPOINTS } from '../breakpoints.ts'
@@ -32,7 +32,7 @@ export interface ActionFormProps {
    * What happens on submit. If it is an action, the form's values are added to it as arguments, and it is performed. If
    * it is a function, it must perform the action itself and return false if the action was rejected.
    */
-  onSubmit: ScenarioAction | ((values: ActionFormValues) => boolean)
+  onSubmit: UnvalidatedAction | ((values: ActionFormValues) => boolean)
 }
 
 /** A button that opens a form for an action's arguments. The form stays open if the action is rejected. */

@@ -2,7 +2,7 @@ import { formatWithSeparators } from '../../engine/text/plural.ts'
 import styles from './TextTooLongWarning.module.css'
 
 /** Returns an error message if the text has more than `maxLength` characters, and otherwise undefined. */
-export function describeTooLongText({ length }: string, maxLength: number): string | undefined {
+function describeTooLongText({ length }: string, maxLength: number): string | undefined {
   if (length <= maxLength) return undefined
   return `Too long: ${formatWithSeparators(length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`
 }

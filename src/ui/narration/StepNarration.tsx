@@ -11,7 +11,7 @@ import {
 import { useSteppingMode } from '../../store/player/player.ts'
 import { useAnimationTarget } from '../../store/player/shownRun.tsx'
 import { currentViewHeadline } from '../../store/player/viewHeadline.ts'
-import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import { useCurrentLectureStopStore, useLectureTask } from '../../store/presentedStop.ts'
 import { useStoreSelector } from '../../store/runStore.ts'
 import { type LoadedRun, runAtStep } from '../../store/session/openRun.ts'
 import { mainView, useView } from '../../store/view.ts'
@@ -32,8 +32,9 @@ interface StepNarrationProps {
 export function StepNarration({ opened, headline, shortConclusion }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
+  const task = useLectureTask()
   // A lecture opens a run at step 0 and then jumps to its screen. A screen reader must not speak the step in between.
-  const { task, isLoading } = useCurrentLectureStopStore()
+  const isLoading = useCurrentLectureStopStore((stop) => stop.isLoading)
   const isKeyStepMode = useSteppingMode() === 'keySteps'
   // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
   const { targetKeyStep, startOfAnimation, endsWithResult } = useAnimationTarget()

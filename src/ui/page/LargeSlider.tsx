@@ -1,18 +1,8 @@
-import type { CSSProperties, KeyboardEvent } from 'react'
+import type { CSSProperties } from 'react'
 import styles from './LargeSlider.module.css'
 
 /** More ticks than this would touch each other. */
 const MAX_TICKS = 16
-
-const OWN_KEYS = /^(Arrow|Home$|End$)/
-
-/**
- * Stops presses of the arrow keys, Home and End from bubbling up from the slider. Otherwise the page would use them to
- * step through the run.
- */
-function keepKeys(event: KeyboardEvent): void {
-  if (OWN_KEYS.test(event.key)) event.stopPropagation()
-}
 
 interface LargeSliderProps {
   label: string
@@ -45,7 +35,6 @@ export function LargeSlider({ label, meaning, stops, limit = Infinity, value, on
           aria-label={`${label}, ${meaning}`}
           aria-valuetext={String(value)}
           onChange={({ target }) => onChange(available[Math.min(target.valueAsNumber, available.length) - 1] ?? value)}
-          onKeyDown={keepKeys}
           data-own-keys
         />
         <span className={styles.track} aria-hidden="true">

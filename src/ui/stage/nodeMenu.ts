@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { World } from '../../engine/kernel/world.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
 
@@ -14,7 +14,12 @@ export interface ActionMenuItem extends MenuItem {
  *
  * @param steps the number of steps that the action takes.
  */
-export function createActionMenuItem(label: string, hint: string, action: ScenarioAction, steps = 1): ActionMenuItem {
+export function createActionMenuItem(
+  label: string,
+  hint: string,
+  action: UnvalidatedAction,
+  steps = 1,
+): ActionMenuItem {
   return { label, hint, run: () => performAction(action, steps) }
 }
 

@@ -1,4 +1,5 @@
 import { useMemo } from 'react'
+import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
 import { describeRunForScene } from '../../store/player/sceneOfRun.ts'
@@ -14,11 +15,11 @@ import type { StageState } from './useStage.ts'
  *
  * @param frame the frame to draw, if it is not the run's current frame.
  */
-export function useSceneInput<State, Config, Toggle extends string>(
-  opened: LoadedRun<State, Config>,
+export function useSceneInput<State, Config, Toggle extends string, Action extends ScenarioAction = ScenarioAction>(
+  opened: LoadedRun<State, Config, Action>,
   { area, chosen, selected, toggles }: StageState<Toggle>,
   frame = opened.frame,
-): SceneInput<State, Config, Toggle | 'table'> {
+): SceneInput<State, Config, Toggle | 'table', Action> {
   const steppingMode = useSteppingMode()
   const targetKeyStep = useTargetKeyStep()
   const task = useLectureTask()

@@ -1,6 +1,8 @@
 import type { Recording } from '../../engine/record/recording.ts'
+import { isMessageAction } from '../../engine/run/commonActions.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { withoutItem } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
 import { splitCamelCase } from '../../engine/text/plural.ts'
 import type { NarratableProtocol } from '../../narration/stepSentence.ts'
 
@@ -10,32 +12,31 @@ export function describeUserAction(
   names: NarratableProtocol,
   recording: Recording | undefined,
 ): string {
-  const { do: verb, message, ms } = action
-  if (verb === 'steady') return 'stop random message loss'
-  if (message !== undefined) {
-    const record = recording?.message(Number(message))
-    const label =
-      record === undefined
-        ? `message ${formatValue(message)}`
-        : names.label(record.message, recording?.frame(record.sentStep))
-    return ms === undefined ? `${verb} ${label}` : `${verb} ${label} by ${formatValue(ms)} ms`
-  }
-  return formatActionAsPhraseParts(action).join(' ')
+  if (action.do === 'steady') return 'stop random message loss'
+  if (!isMessageAction(action)) return formatActionAsPhraseParts(action).join(' ')
+  const phrase = `${action.do} ${labelOfMessage(action.message, names, recording)}`
+  return action.do === 'delay' ? `${phrase} by ${action.ms} ms` : phrase
+}
+
+export function labelOfMessage(id: number, names: NarratableProtocol, recording: Recording | undefined): string {
+  const record = recording?.message(id)
+  return record === undefined ? `message ${id}` : names.label(record.message, recording?.frame(record.sentStep))
 }
 
 /** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */
 export function formatActionAsPhraseParts(action: ScenarioAction): readonly string[] {
   const part = (before: string, value: unknown, after = '') =>
     value == null || formatValue(value) === '' ? '' : `${before}${formatValue(value)}${after}`
+  const { key, value, from, to, members, via, seconds } = fieldsOf(action)
   const parts = [
     splitCamelCase(action.do),
-    part('', action.key),
-    part('= ', action.value),
+    part('', key),
+    part('= ', value),
     part('', action.node),
-    part('from ', action.from),
-    part('to ', action.to ?? action.members),
-    part('through ', action.via),
-    part('', action.seconds, ' s'),
+    part('from ', from),
+    part('to ', to ?? members),
+    part('through ', via),
+    part('', seconds, ' s'),
   ]
   return withoutItem(parts, '')
 }

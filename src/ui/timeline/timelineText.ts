@@ -2,7 +2,6 @@ import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../engine/record/step.ts'
-import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../engine/text/plural.ts'
 import { describeMessageLoss, type NarratableProtocol } from '../../narration/stepSentence.ts'
@@ -45,7 +44,7 @@ export function describeStepEvent(step: Step, names: NarratableProtocol, world?:
     case 'timer':
       return `a timer fires at ${node}`
     case 'command':
-      return `${node} ${describeCommand(step.input as ScenarioAction)}`
+      return `${node} ${describeCommand(step.input as UserCommand)}`
     case 'crash':
       return `${node} crashes`
     case 'recover':
@@ -84,8 +83,8 @@ const COMMAND_PHRASES: PhraseTable = {
  * Describes a command from the node's point of view: `starts lookup 42`. Some labs wrap the user's action in the
  * command's `asked` field, so the arguments are also read from there.
  */
-function describeCommand(command: ScenarioAction): string {
-  const [verb, ...rest] = formatActionAsPhraseParts({ ...command, ...(command.asked as ScenarioAction | undefined) })
+function describeCommand(command: UserCommand): string {
+  const [verb, ...rest] = formatActionAsPhraseParts({ ...command, ...command.asked })
   return [COMMAND_PHRASES[command.do] ?? `starts ${verb}`, ...rest].join(' ')
 }
 
@@ -118,4 +117,10 @@ export function describeBranchOrigin(
   if (origin === undefined) return 'the original scenario'
   const step = origin.action.at_step ?? 0
   return `after step ${recording ? formatStepNumber(recording, step) : formatWithSeparators(step)}: ${describeUserAction(origin.action, names, recording)}`
+}
+
+/** A command to a node. A client of Raft wraps its request in `asked`. */
+interface UserCommand {
+  readonly do: string
+  readonly asked?: { readonly do: string }
 }

@@ -19,7 +19,7 @@ export async function startProbeServer(): Promise<{ url: URL; close(): void }> {
     else if (path === '/') response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(page)
     else if (path === '/probe.js')
       response.writeHead(200, { 'content-type': 'text/javascript' }).end(`(${String(installProbe)})()`)
-    else void serveFile(request, response)
+    else serveFile(request, response)
   }).listen(0, '127.0.0.1')
   await once(server, 'listening')
   return {

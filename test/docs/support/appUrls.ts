@@ -1,12 +1,13 @@
-import { findScreenOfPath, parseLecturePath } from '../../../src/app/lecture/routing/screenPaths.ts'
+import { findScreenOfPath } from '../../../src/app/lecture/routing/screenPaths.ts'
 import { parsePracticeRoute } from '../../../src/app/practice/practiceRoute.ts'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
+import { findStepByEventHash } from '../../../src/engine/run/eventHash.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { COURSE_TOPICS } from '../../../src/labs/catalog.ts'
 import type { LabWithContents } from '../../../src/labs/lab.ts'
 import { LABS } from '../../../src/labs/registry.ts'
+import { readLectureScreenPath } from '../../../src/loading/readLectureScreenPath.ts'
 import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
-import { findStepByEventHash } from '../../../src/store/url/eventHash.ts'
 import { type ParsedLink, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
 import { ASSIGNMENT_IDS, LECTURE_AND_CHAPTER_IDS, publicLecture } from '../../support/lectures.ts'
@@ -41,9 +42,9 @@ async function checkAppPath(path: string): Promise<readonly string[]> {
   if (path === '/' || path === '/teach' || path === '/grade') return []
   const [, labId, pageId = '', ...rest] = path.split('/')
   if ([...LECTURE_AND_CHAPTER_IDS, ...ASSIGNMENT_IDS].includes(labId)) {
-    const parsed = parseLecturePath(path)
-    const namesScreen = (parsed.target ?? parsed.position) !== undefined
-    return !namesScreen || findScreenOfPath(await publicLecture(labId), parsed) ? [] : ['no such screen']
+    const lecture = await publicLecture(labId)
+    const parsed = readLectureScreenPath(path, labId, lecture)
+    return parsed.target === undefined || findScreenOfPath(lecture, parsed) ? [] : ['no such screen']
   }
   if (labId === 'grade') return (await publicLecture(pageId)).assignment ? [] : ['no such assignment']
   if (labId === 'topics') {

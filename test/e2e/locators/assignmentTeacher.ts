@@ -21,10 +21,12 @@ export const assignmentEditor = {
   personalNumbers: byRole('switch', 'Personal numbers'),
   hints: byRole('checkbox', 'Students get the hints'),
   hiddenInput: byRole('textbox', 'Hidden input'),
+  generateInput: button('Generate a new input'),
   addItems: menuItem(/^Prepared items…/),
   total: (scope: Scope, points: number) => byText(`Total: ${points} points`)(scope),
-  refusal: byText('This item cannot be graded.'),
+  refusal: byText('This item is not ready to hand out.'),
   handOut: button('Hand out…'),
+  grade: button('Grade'),
 }
 
 export const handOut = {
@@ -39,4 +41,23 @@ export const handOut = {
   refusal: byText('This assignment cannot be handed out yet'),
   editCopy: button('Edit a copy'),
   prepared: (scope: Scope, topic: string) => byRole('listitem', `${topic} assignment`)(scope),
+}
+
+export const assignmentDrafts = {
+  question: byRole('dialog', 'Which version do you want to keep?'),
+  keepFile: button('Keep the file’s version'),
+  keepBrowser: button('Keep this browser’s version'),
+  keepOlder: button('Keep the older draft'),
+  openFile: button('Open a lecture file…'),
+  newLecture: button('New lecture'),
+  export: button('Export…'),
+  shorten: byText('Shorten these texts first'),
+  paragraph: byRole('textbox', 'Paragraph'),
+  noPrepared: byText('A file for students does not include them.'),
+}
+
+export const password = {
+  fields: (scope: Scope) => scope.locator('input[type="password"]'),
+  wrong: byText('This password is wrong.'),
+  protect: button('Protect them…'),
 }

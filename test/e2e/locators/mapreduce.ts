@@ -100,7 +100,6 @@ export const jobEditor = {
   streamingLink: byRole('link', 'clusterscope streaming'),
   addFunction: (scope: Scope, name: string) => button(`Add ${name}`)(scope),
   convertsTextValues: byRole('checkbox', 'Convert text values before reduce: "3" becomes 3, and "[1]" becomes a list'),
-  convertTextValuesInNotice: button('Convert text values'),
   addJob: button('Add a job'),
   removeJob: button('Remove this job'),
   jobTab: (scope: Scope, number: number) => button(`Job ${number}`)(scope),

@@ -31,6 +31,7 @@ export const presenter = {
 
 export const lecture = {
   start: button('Present'),
+  downloadFile: button('Download the file'),
   resume: button(/^Continue at screen/),
   share: button('Share'),
   copyStepLinkOption: byRole('option', 'Copy link to this step'),

@@ -6,7 +6,7 @@ export const study = {
   footer: byRole('region', 'Chapter navigation'),
   next: button(/^(Next|Skip|Reveal|Finish)$/),
   reveal: button('Reveal'),
-  nextChapter: button(/^(Next chapter: |Practice for the exam)/),
+  suggestion: button(/^(Continue: |Next chapter: |Practice for the exam)/),
   back: button('Back'),
   scrollDownLabel: 'More below',
   openInLab: button('Open in the lab'),

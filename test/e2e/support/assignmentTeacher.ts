@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { assignmentEditor, handOut, newAssignment } from '../locators/assignmentTeacher.ts'
+import { assignmentEditor, handOut, newAssignment, password } from '../locators/assignmentTeacher.ts'
 import { common } from '../locators/common.ts'
 import { downloadExport } from './downloadExport.ts'
 import { expect, open } from './fixtures.ts'
@@ -11,7 +11,14 @@ interface AssignmentChoices {
   readonly items?: readonly string[]
 }
 
-/** Creates an assignment on the Teach page, and leaves it open in the editor. `appUrl` replaces the site's URL. */
+/** Chooses or enters the password that the single file asks for. */
+export async function enterPassword(page: Page, text = 'correct horse'): Promise<void> {
+  await expect(password.fields(page).first()).toBeFocused()
+  for (const field of await password.fields(page).all()) await field.fill(text)
+  await page.keyboard.press('Enter')
+}
+
+/** Creates an assignment on the Teach page, and leaves it open in the editor. `appUrl` is a single file to load. */
 export async function createAssignment(page: Page, { title, topics, items }: AssignmentChoices, appUrl?: string) {
   await (appUrl ? page.goto(`${appUrl}#/teach`) : open(page, '#/teach'))
   await newAssignment.open(page).click()
@@ -24,6 +31,7 @@ export async function createAssignment(page: Page, { title, topics, items }: Ass
     for (const item of items) await newAssignment.item(page, item).check()
   }
   await newAssignment.create(page).click()
+  if (appUrl) await enterPassword(page)
   await expect(assignmentEditor.title(page)).toHaveValue(title)
 }
 

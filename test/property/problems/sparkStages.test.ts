@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { formatPromptHtml } from '../../../src/problems/export/problemHtml.ts'
-import { parseStudentAnswer } from '../../../src/problems/marking.ts'
+import { parseStudentAnswer } from '../../../src/problems/parseEntry.ts'
 import type { ProblemPartValue } from '../../../src/problems/problem.ts'
 import { expectReadableTexts } from './figureChecks.ts'
 import { expectHeadlinesShown } from './keyStepChecks.ts'

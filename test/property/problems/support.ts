@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { formatProblemFields, solveTypedProblem } from '../../../src/problems/definition.ts'
-import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswer } from '../../../src/problems/marking.ts'
+import { formatStudentAnswer, gradeProblemAnswers } from '../../../src/problems/marking.ts'
+import { parseStudentAnswer } from '../../../src/problems/parseEntry.ts'
 import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../../src/problems/problem.ts'
 import { createProblemRandomGenerator } from '../../../src/problems/problemRandom.ts'
 import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'

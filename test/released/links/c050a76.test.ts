@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
+import { eventHashOfStep, findStepByEventHash } from '../../../src/engine/run/eventHash.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { eventHashOfStep, findStepByEventHash } from '../../../src/store/url/eventHash.ts'
 import { parseLink } from '../../../src/store/url/link.ts'
 import { publicScenario } from '../../support/scenarios.ts'
 

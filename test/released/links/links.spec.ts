@@ -51,7 +51,6 @@ test('a link of release c050a76 opens at its event', async ({ page }) => {
 })
 
 test('links of the first release open the same state', async ({ page }) => {
-  test.slow()
   for (const { kind, hash, title, narration, must, selector } of firstRelease) {
     await test.step(kind, async () => {
       await openLink(page, hash, title)

@@ -235,12 +235,35 @@ describe('after a control was clicked', () => {
     expect(button).not.toHaveFocus()
   })
 
-  test('the arrow keys step through the run instead of moving the clicked slider', () => {
+  test.each([
+    ['a slider', <input key="a" type="range" data-own-keys="" />, 'input'],
+    ['a chart', <div key="a" role="slider" aria-valuenow={1} tabIndex={0} />, 'div'],
+  ])('%s keeps the arrow keys, Home and End', (_, control, selector) => {
+    const target = clicked(control, selector)
+    for (const key of ['ArrowRight', 'ArrowLeft', 'ArrowUp', 'Home', 'End']) {
+      expect(press(key, {}, target), key).toBe(false)
+      expect(opened().cursor).toBe(5)
+    }
+  })
+
+  test('the keys of a remote step through the run instead of moving the clicked slider', () => {
     const slider = clicked(<input type="range" data-own-keys="" />, 'input')
-    expect(press('ArrowRight', {}, slider)).toBe(true)
+    expect(press('PageDown', {}, slider)).toBe(true)
     expect(opened().cursor).toBe(6)
+    mainView.setState({ presenting: true })
+    expect(press('ArrowRight', {}, slider)).toBe(true)
+    expect(opened().cursor).toBe(7)
     mainSession.getState().goTo(16)
     expect(press('ArrowRight', {}, slider)).toBe(true)
+  })
+
+  test('the keys of a remote do not reach a clicked chart, which would otherwise keep them', () => {
+    const chart = clicked(
+      <div role="slider" aria-valuenow={1} tabIndex={0} onKeyDown={(event) => event.preventDefault()} />,
+      'div',
+    )
+    press('PageDown', {}, chart)
+    expect(opened().cursor).toBe(6)
   })
 
   test('the arrow keys move a slider on a page without a run', () => {
@@ -252,7 +275,7 @@ describe('after a control was clicked', () => {
   test('after Tab, the focused control gets its own keys again', () => {
     const slider = clicked(<input type="range" data-own-keys="" />, 'input')
     press('Tab', {}, slider)
-    expect(press('ArrowRight', {}, slider)).toBe(false)
+    expect(press('PageDown', {}, slider)).toBe(false)
   })
 })
 

@@ -21,6 +21,8 @@ test('the What if strip has words for every action in the scenario format', () =
     if (name === 'do' && value.const) verbs.add(value.const)
     return value
   })
+  // The loader replaces this alias with "crash".
+  verbs.delete('fail')
   const fields = { node: 1, key: 2, file: 'a.txt', members: ['S1'] }
   expect(verbs).toContain('maintain')
   expect(

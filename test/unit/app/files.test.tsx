@@ -96,7 +96,7 @@ describe('opening an unusable file keeps the current run', () => {
     expect(noticeText()).toMatchInlineSnapshot(`
       [
         "Could not open a.json",
-        "invalid JSON: line 1, column 12: expected a value, got "oops". Put field names and text in double quotes.",
+        "invalid JSON: line 1, column 12: unexpected "oops". Put field names and text in double quotes.",
       ]
     `)
   })
@@ -139,7 +139,7 @@ describe('opening an unusable file keeps the current run', () => {
   test.each([
     ['an image', new Uint8Array([0x89, 0x50, 0x4e, 0x47, 0xff, 0xfe])],
     ['binary data with zero bytes', new Uint8Array([65, 0, 66])],
-    ['GBK-encoded text', new Uint8Array([0xc3, 0xa8, 32, 0xb9, 0xb7])],
+    ['Windows-1252', new Uint8Array([0xe9, 32, 0xe8, 10])],
     ['empty', new Uint8Array()],
   ])('a file that is neither a scenario nor text is reported: %s', async (_, bytes) => {
     const found = await openAndExpectUnchanged(new File([bytes], 'photo.png'))
@@ -168,17 +168,13 @@ test('a text file opens in the MapReduce lab', async () => {
   expect(JSON.stringify(opened().scenario.config)).toContain('not to be')
 })
 
-test('a Windows-1252 file opens with a notice about its encoding, and a UTF-16 file opens without one', async () => {
-  await openFirstFile([new File([new Uint8Array([0xe9, 32, 0xe8, 10])], 'fr.txt')])
-  expect(opened().scenario.config).toMatchObject({ input: { text: 'é è\n' } })
-  expect(lastNotice()).toMatchObject({ kind: 'info', title: expect.stringContaining('fr.txt') })
-  expect(noticeText()).toMatchInlineSnapshot(`
-    [
-      "Opened fr.txt",
-      "The file is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8.",
-    ]
-  `)
-  dismissAllNotices()
+test('a text that quotes a scenario or a lecture is a text', async () => {
+  const text = '{"schema": "clusterscope/1"} is a scenario, and\n{"schema": "clusterscope-lecture/1"} is a lecture.\n'
+  await openFirstFile([new File([text], 'notes.txt')])
+  expect(opened().scenario.config).toMatchObject({ input: { text } })
+})
+
+test('a UTF-16 file with a byte order mark opens without a notice', async () => {
   await openFirstFile([new File([new Uint8Array([0xff, 0xfe, 0xe9, 0, 10, 0])], 'win.txt')])
   expect(opened().scenario.config).toMatchObject({ input: { text: 'é\n' } })
   expect(noticeTitles()).toEqual([])

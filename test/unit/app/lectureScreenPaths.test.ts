@@ -3,10 +3,11 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { findQuestionOfScreen } from '../../../src/app/lecture/activity/questionState.ts'
 import { findKeyStepOfScreen } from '../../../src/app/lecture/lectureScreens.ts'
 import { useLecture } from '../../../src/app/lecture/lectureStore.ts'
-import { findScreenOfPath, formatScreenPath, parseLecturePath } from '../../../src/app/lecture/routing/screenPaths.ts'
+import { findScreenOfPath, formatScreenPath, parseLectureName } from '../../../src/app/lecture/routing/screenPaths.ts'
 import { findUnseenQuestionScreen } from '../../../src/app/lecture/study/protectAnswers.ts'
 import { updateLectureStudyProgress } from '../../../src/app/progress/lectureProgress.ts'
 import { fnv1aHash } from '../../../src/engine/text/fnv1aHash.ts'
+import { readLectureScreenPath } from '../../../src/loading/readLectureScreenPath.ts'
 import { unsavedDrafts } from '../../../src/store/drafts/DraftStore.ts'
 import { MAX_LINK_LENGTH } from '../../../src/store/url/link.ts'
 import { repairLinkPath } from '../../../src/store/url/repairLinkPath.ts'
@@ -25,8 +26,10 @@ const allScreens = ({ sections }) =>
 
 /** Returns the screen that the app shows for a path. */
 function openPath(lecture, path: string) {
-  const parsed = parseLecturePath(repairLinkPath(path))
-  useLecture.setState({ id: parsed.name, lecture, isStudying: parsed.isStudying })
+  const repaired = repairLinkPath(path)
+  const name = parseLectureName(repaired)
+  const parsed = readLectureScreenPath(repaired, name, lecture)
+  useLecture.setState({ id: name, lecture, isStudying: parsed.isStudying })
   const screen = findScreenOfPath(lecture, parsed)
   return screen && (findUnseenQuestionScreen(screen) ?? screen)
 }
@@ -51,7 +54,7 @@ describe.each(lectures)('$id', (lecture) => {
   })
 
   test('in self-study, the path of an answer opens its question until the question was seen', () => {
-    const answers = screens.filter((screen) => findKeyStepOfScreen(lecture, screen)?.answer)
+    const answers = screens.filter((screen) => findKeyStepOfScreen(lecture, screen)?.kind === 'answer')
     expect(answers).not.toEqual([])
     const opened = answers.map((screen) => openPath(lecture, pathOf(screen, true)))
     expect(opened).toEqual(answers.map((screen) => findQuestionOfScreen(lecture, screen).screen))
@@ -119,8 +122,7 @@ describe('a path', () => {
   test.each(['study/nothing', 'study/a-ring/9', 'study/a-ring/0', 'study/99', 'section-9', 'other'])(
     'that ends with %s names a screen that does not exist',
     (end) => {
-      const { target, position } = parseLecturePath(`/chapter-chord/${end}`)
-      expect(target ?? position).toBeDefined()
+      expect(readLectureScreenPath(`/chapter-chord/${end}`, chord.id, chord).target).toBeDefined()
       expect(openPath(chord, `/chapter-chord/${end}`)).toBeUndefined()
     },
   )
@@ -133,7 +135,11 @@ describe('a path', () => {
   test('holds a changed run after the screen', () => {
     const path = formatScreenPath({ id: chord.id, lecture: chord, isStudying: true }, screen, '/chord/with/5')
     expect(path).toBe('/chapter-chord/study/a-ring/2/with/chord/with/5')
-    expect(parseLecturePath(path)).toMatchObject({ target: 'a-ring', keyStep: 1, changedView: '/chord/with/5' })
+    expect(readLectureScreenPath(path, chord.id, chord)).toMatchObject({
+      target: 'a-ring',
+      keyStep: 1,
+      changedView: '/chord/with/5',
+    })
   })
 
   test('leaves out the user’s lecture only if it would be too long', () => {

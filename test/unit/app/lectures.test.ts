@@ -37,7 +37,7 @@ describe('the built-in lectures', () => {
     const keySteps = defaultStops(lecture).flatMap(({ beats }) => beats)
     const answers = keySteps.filter((_, i) => keySteps[i - 1]?.choices)
     expect(answers.length).toBeGreaterThanOrEqual(2)
-    expect(answers.filter(({ answer, check }) => !answer || check.length === 0)).toEqual([])
+    expect(answers.filter(({ kind, check }) => kind !== 'answer' || check.length === 0)).toEqual([])
   })
 
   test('the Lectures menu has the titles of the files', () => {

@@ -3,8 +3,8 @@ import { fireEvent, render } from '@testing-library/react'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { readHtmlFile } from '../../../src/app/standalone/readHtmlFile.ts'
 import { formatSingleFileHtml, withContent } from '../../../src/app/standalone/singleFileHtml.ts'
-import { parseHandIn } from '../../../src/assignments/parseHandIn.ts'
 import type { LectureDocument } from '../../../src/engine/lecture/lecture.ts'
+import { readHandIn } from '../../../src/loading/readHandIn.ts'
 
 const downloads = vi.hoisted((): string[] => [])
 vi.mock('../../../src/ui/dom/download.ts', () => ({
@@ -161,5 +161,5 @@ test.each([
 })
 
 test('the grader explains that the HTML file is not a hand-in', () => {
-  expect(parseHandIn(APP)).toMatchObject({ ok: false, reason: expect.stringContaining('web page') })
+  expect(readHandIn(APP)).toMatchObject({ ok: false, reason: expect.stringContaining('web page') })
 })

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs'
-import { parseScenario } from '../../../src/engine/scenario/parseScenario.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import type { Lab, LabContents, LabViews } from '../../../src/labs/lab.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import type { LoadedRun } from '../../../src/store/session/openRun.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
+import { parseScenario } from '../../support/parseScenario.ts'
 
 const nothing = () => null
 

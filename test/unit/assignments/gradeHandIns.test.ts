@@ -1,18 +1,25 @@
+import { constants, deflateRawSync } from 'node:zlib'
 import { deflateSync, strToU8, zipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { formatFeedback, formatGradescopeResults } from '../../../src/assignments/feedback.ts'
 import { gradeHandIns } from '../../../src/assignments/grade.ts'
 import { formatGradebookCsv } from '../../../src/assignments/gradebookCsv.ts'
-import type { ProblemAnswer } from '../../../src/assignments/handIn.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
-import { serializeHandIn } from '../../../src/assignments/parseHandIn.ts'
 import { findAssignmentProblems } from '../../../src/assignments/replayability.ts'
 import { ZIP_LIMITS } from '../../../src/assignments/unpackFiles.ts'
+import type { ProblemAnswer } from '../../../src/engine/lecture/handIn.ts'
+import { serializeHandIn } from '../../../src/engine/lecture/handIn.ts'
 import { type LectureDocument, type LectureStop, lectureToJsonValue } from '../../../src/engine/lecture/lecture.ts'
 import { createArray } from '../../../src/engine/text/collections.ts'
 import { APP_VERSION } from '../../../src/engine/version.ts'
 import { grade as gradeInLibrary } from '../../../src/index.ts'
-import { createAssignment, formatHandIn, LOADING } from '../../support/grading.ts'
+import {
+  CHAPTER_TASK_STOPS,
+  createAssignment,
+  createTaskAssignment,
+  formatHandIn,
+  LOADING,
+} from '../../support/grading.ts'
 
 const CHOICES = [
   { text: 'Yes', correct: true, explanation: 'The quorums overlap.' },
@@ -51,7 +58,10 @@ describe('scores', () => {
   test('an added score field changes nothing', async () => {
     const { students } = await grade({ a: formatHandIn('s1', { fresh: 'No' }, { score: 4 }) })
     expect(students).toMatchObject([{ id: 's1', score: 0, max: 4, notes: [containing('“score” was ignored')] }])
-    expect(students[0].items.map(({ reason }) => reason)).toEqual(['This choice is wrong. Count again.', 'No answer.'])
+    expect(students[0].items.map(({ reason }) => reason)).toEqual([
+      'This choice is wrong. Count again. The correct choice is “Yes”.',
+      'No answer.',
+    ])
   })
 
   test('a hand-in records its version, and only another version gets a note', async () => {
@@ -102,6 +112,13 @@ describe('scores', () => {
     expect(students[0].items[1].reason).toContain('no choice “Yes”')
   })
 
+  test('a damaged answer to any kind of item is undecided, and a missing answer is not', async () => {
+    const assignment = createAssignment(question('fresh'), fingers, CHAPTER_TASK_STOPS[0])
+    const files = { a: formatHandIn('s1', { fresh: 7, fingers: 7, task: 7 }), b: formatHandIn('s2', {}) }
+    const { students } = await grade(files, assignment)
+    expect(students.map(({ items }) => items.filter(({ undecided }) => undecided).length)).toEqual([3, 0])
+  })
+
   test('item IDs are never mistaken for properties of objects', async () => {
     const assignment = createAssignment(question('constructor'), question('fresh'))
     const content = formatHandIn('__proto__', JSON.parse('{"__proto__": {"fresh": "Yes"}}'))
@@ -119,8 +136,6 @@ describe('files', () => {
 
   test.each([
     ['UTF-8 with a byte order mark', strToU8(`\uFEFF${text}`)],
-    ['UTF-16 LE', utf16(text)],
-    ['UTF-16 BE', utf16(text).swap16()],
     ['UTF-16 LE with a byte order mark', utf16(`\uFEFF${text}`)],
     ['UTF-16 BE with a byte order mark', utf16(`\uFEFF${text}`).swap16()],
   ])('%s is graded, also in a zip file', async (_, content) => {
@@ -131,7 +146,7 @@ describe('files', () => {
   test.each([
     ['another assignment', formatHandIn('s2', {}, { assignment: 'exam' })],
     ['cut off', text.slice(0, -5)],
-    ['PDF document', strToU8('%PDF-1.7 …')],
+    ['not UTF-8', Buffer.from(text, 'latin1')],
     ['empty', new Uint8Array()],
     ['not a JSON object', '[]'],
     ['an assignment or a lecture', JSON.stringify(ASSIGNMENT)],
@@ -150,7 +165,7 @@ describe('files', () => {
   })
 
   test('the Word reports of a class do not count toward the limit of its zip file', async () => {
-    const report = zipSync({ '[Content_Types].xml': new Uint8Array(ZIP_LIMITS.nestedBytes - 1000) }, { level: 0 })
+    const report = zipSync({ '[Content_Types].xml': new Uint8Array(ZIP_LIMITS.nested.bytes - 1000) }, { level: 0 })
     const reports = createArray(21, (i) => [`${i}/report.docx`, report])
     const zip = zipSync({ ...Object.fromEntries(reports), 's1.json': handIn('s1') }, { level: 0 })
     const { students, rejected } = await grade({ 'class.zip': zip })
@@ -158,13 +173,50 @@ describe('files', () => {
     expect(rejected).toHaveLength(21)
   })
 
+  /** Nothing is compressed, as is nearly true of a real PDF. */
+  const zipWithReport = (student: string, bytes: number) => {
+    const report = new Uint8Array(bytes)
+    report.set(strToU8('%PDF-1.7'))
+    return zipSync({ 'report.pdf': report, 'work.json': handIn(student) }, { level: 0 })
+  }
+
+  test('a student’s zip file with a report of 11 MB is graded, alone or within a download', {
+    tags: 'slow',
+  }, async () => {
+    const own = zipWithReport('s1', 11e6)
+    for (const a of [own, zipSync({ own }, { level: 0 }), zipSync({ own }, { level: 1 })])
+      expect(await grade({ a })).toMatchObject({
+        students: [{ id: 's1', score: 1 }],
+        rejected: [{ file: containing('report.pdf'), reason: containing('not UTF-8 text') }],
+      })
+  })
+
+  test('the zip files of 20 students with large reports stay within the limit of a class', {
+    tags: 'slow',
+  }, async () => {
+    const zips = createArray(20, (i) => [`${i}.zip`, zipWithReport(`s${i}`, 11e6)])
+    expect((await grade({ a: zipSync(Object.fromEntries(zips), { level: 0 }) })).students).toHaveLength(20)
+  })
+
+  test('a student’s zip file is rejected if it, or all zip files in it, exceed 100 MB', { tags: 'slow' }, async () => {
+    const half = zipWithReport('s2', 51e6)
+    const zips = { large: zipWithReport('s3', 101e6), many: zipSync({ a: half, b: half }, { level: 1 }) }
+    expect(await grade({ a: zipSync({ ...zips, 's1.json': handIn('s1') }, { level: 0 }) })).toMatchObject({
+      students: [{ id: 's1' }],
+      rejected: [
+        { file: 'a/large', reason: containing('larger than 100 MB') },
+        { file: 'a/many', reason: containing('more than 100 MB') },
+      ],
+    })
+  })
+
   test('a question with two equal choices cannot be handed out', async () => {
     const assignment = createAssignment(question('twice', [CHOICES[0], { ...CHOICES[1], text: 'Yes' }]))
     expect(await findAssignmentProblems(assignment, LOADING)).toMatchObject([{ itemId: 'twice' }])
   })
 
-  test('two files with one ID are both rejected, and each names the other', async () => {
-    expect(await grade({ 'a.json': handIn('ab1'), 'b.json': handIn('ＡＢ1 ') })).toMatchObject({
+  test('two different hand-ins with one ID are both rejected, and each names the other', async () => {
+    expect(await grade({ 'a.json': handIn('ab1'), 'b.json': formatHandIn('ＡＢ1 ', { fresh: 'No' }) })).toMatchObject({
       students: [],
       rejected: [
         { file: 'a.json', reason: containing('also in b.json') },
@@ -174,9 +226,11 @@ describe('files', () => {
   })
 
   test('two files with one name keep their own answers', async () => {
-    const files = ['s1', 's2'].map((student) => ({ name: 'a.json', content: handIn(student) }))
-    const { students, handIns } = await gradeHandIns(ASSIGNMENT, files, LOADING)
-    expect(students.map(({ file }) => handIns.get(file)?.student)).toEqual(['s1', 's2'])
+    const files = ['Yes', 'No'].map((fresh) => ({ name: 'a.json', content: formatHandIn(fresh, { fresh }) }))
+    expect((await gradeHandIns(ASSIGNMENT, files, LOADING)).students).toMatchObject([
+      { id: 'No', score: 0, file: 'a.json (2)' },
+      { id: 'Yes', score: 1, file: 'a.json' },
+    ])
   })
 
   test('the zip files of Moodle and Canvas may have folders, renamed files, zip files and system files', async () => {
@@ -196,7 +250,7 @@ describe('files', () => {
       'canvas/kim_LATE_12_345_hand-in-1.json',
       'moodle/Zoë Lee_17_assignsubmission_file_/final (2).txt',
     ])
-    expect(rejected).toEqual([{ file: 'canvas/kim_12_346_report.pdf', reason: containing('PDF') }])
+    expect(rejected).toEqual([{ file: 'canvas/kim_12_346_report.pdf', reason: containing('not a hand-in') }])
   })
 
   test('a zip file may have its sizes and offsets in Zip64 fields', async () => {
@@ -205,8 +259,7 @@ describe('files', () => {
   })
 
   /** Returns a zip file whose entries each declare one byte, but unpack to almost the limit of a hand-in. */
-  function createZipBomb(bytes: number): Uint8Array {
-    const deflated = deflateSync(strToU8(' '.repeat(900_000)))
+  function createZipBomb(bytes: number, deflated = deflateSync(strToU8(' '.repeat(900_000)))): Uint8Array {
     const entries = createArray(Math.ceil(bytes / 900_000), (i) => [`file${i}`, deflated])
     const zip = Buffer.from(zipSync(Object.fromEntries(entries), { level: 0 }))
     for (let at = zip.indexOf('PK\x01\x02'); at >= 0; at = zip.indexOf('PK\x01\x02', at + 1)) {
@@ -217,14 +270,24 @@ describe('files', () => {
   }
 
   test('a zip file that unpacks beyond the limit is rejected, whatever its headers say', async () => {
-    const moodle = zipSync({ 'bomb.zip': createZipBomb(ZIP_LIMITS.nestedBytes), 'a.json': handIn('s1') })
-    expect(await grade({ bomb: createZipBomb(ZIP_LIMITS.bytes), moodle })).toMatchObject({
+    const moodle = zipSync({ 'bomb.zip': createZipBomb(ZIP_LIMITS.nested.bytes), 'a.json': handIn('s1') })
+    expect(await grade({ bomb: createZipBomb(ZIP_LIMITS.outer.bytes), moodle })).toMatchObject({
       students: [{ id: 's1' }],
       rejected: [
         { file: 'bomb', reason: containing('more than 200 MB') },
         { file: 'moodle/bomb.zip', reason: containing('more than 10 MB') },
       ],
     })
+  })
+
+  test('entries that are damaged at their end count toward the limit', async () => {
+    // Empty blocks put the invalid block into a later piece of the input than the text.
+    const blocks = deflateRawSync(' '.repeat(900_000), { finishFlush: constants.Z_SYNC_FLUSH })
+    const damaged = Buffer.concat([blocks, Buffer.from('000000ffff'.repeat(500), 'hex'), Buffer.of(7, 7, 7)])
+    const moodle = zipSync({ 'bomb.zip': createZipBomb(ZIP_LIMITS.nested.bytes, damaged), 'a.json': handIn('s1') })
+    expect((await grade({ moodle })).rejected).toEqual([
+      { file: 'moodle/bomb.zip', reason: containing('more than 10 MB') },
+    ])
   })
 })
 
@@ -279,8 +342,42 @@ describe('exports', () => {
     })
   })
 
+  test('every output names an undecided answer, and the visible part for Gradescope gives nothing away', async () => {
+    const { fingers: solved } = await answersOf('s1')
+    const unknownChoice = formatHandIn('s1', { fresh: 'Maybe', fingers: solved })
+    const grades = await grade({ a: unknownChoice, b: handIn('s2') })
+    const notice = 'Undecided: item 1. The grader could not interpret an answer, so this score is not final.'
+    expect(formatGradebookCsv(ASSIGNMENT, grades).split('\r\n')).toEqual([
+      '\uFEFFStudent ID,Score,Max,Item 1: Question,Item 2: Finger table,Undecided',
+      's1,3,4,0,3,item 1',
+      's2,1,4,1,0,',
+      '',
+    ])
+    const feedback = formatFeedback(ASSIGNMENT, grades.students[0])
+    expect(feedback).toContain(`Score: 3 of 4\n${notice}\n`)
+    expect(feedback).toContain('“Maybe”\nUndecided. ')
+    expect(formatFeedback(ASSIGNMENT, grades.students[1])).not.toContain('Undecided')
+    expect(JSON.parse(formatGradescopeResults(ASSIGNMENT, await grade({ a: unknownChoice })))).toMatchObject({
+      score: 3,
+      output: `Student ID: s1\n${notice}`,
+      tests: [{ output: expect.stringMatching(/^Undecided\. /) }, { output: 'Correct.' }],
+    })
+  })
+
+  test('the teacher is warned of a missing hidden input, and students on Gradescope are not', async () => {
+    const stop = CHAPTER_TASK_STOPS.find(({ beats }) => beats[0].task?.functions) as LectureStop
+    const assignment = createTaskAssignment(stop.id, { hidden_input: undefined, generates_input: undefined })
+    const grades = await grade({ a: formatHandIn('s1', {}) }, assignment)
+    expect(grades.warnings).toEqual([containing('task: The task has no hidden input')])
+    expect(formatGradescopeResults(assignment, grades)).not.toContain('hidden input')
+  })
+
   test('Gradescope’s results explain why there is no grade', async () => {
     const results = formatGradescopeResults(ASSIGNMENT, await grade({ 'a.pdf': strToU8('%PDF-1') }))
-    expect(JSON.parse(results)).toEqual({ score: 0, output: containing('a.pdf: This file is a PDF'), tests: [] })
+    expect(JSON.parse(results)).toEqual({
+      score: 0,
+      output: containing('a.pdf: This file is not a hand-in'),
+      tests: [],
+    })
   })
 })

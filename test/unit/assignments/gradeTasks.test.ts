@@ -1,15 +1,19 @@
 /** @module-tag slow */
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { listAllowedTaskMoves } from '../../../src/assignments/allowedTaskMoves.ts'
-import type { TaskAnswer } from '../../../src/assignments/handIn.ts'
 import { listAssignmentItems } from '../../../src/assignments/items.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
 import { findAssignmentProblems } from '../../../src/assignments/replayability.ts'
 import { createTaskAttempt, readSetting } from '../../../src/assignments/taskAttempt.ts'
 import { loadTaskSetup, type RunTaskSetup } from '../../../src/assignments/taskSetup.ts'
-import type { LectureDocument } from '../../../src/engine/lecture/lecture.ts'
+import type { TaskAnswer } from '../../../src/engine/lecture/handIn.ts'
+import { isLiveSystemPage, type LectureDocument } from '../../../src/engine/lecture/lecture.ts'
 import { evaluateTaskInRun, withTaskSettings } from '../../../src/engine/lecture/task.ts'
 import { recordingStepLimit } from '../../../src/engine/record/recordingStepLimit.ts'
+import { MESOS_DESIGN_FIGURES_BY_NAME } from '../../../src/labs/mesos/pages/design/figures.ts'
+import { CONTROLLED_FIELDS_OF_FIGURE } from '../../../src/page-models/mesos/design/figureControls.ts'
+import { PAGE_URL_PARSER_LOADERS } from '../../../src/page-models/pageUrlCodecs.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../src/page-models/resultCalculators.ts'
 import { useCurrentLectureStopStore } from '../../../src/store/presentedStop.ts'
 import { userActionsInBranch } from '../../../src/store/session/allowedMoves.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
@@ -96,8 +100,6 @@ describe('an answer that the task does not offer earns nothing', () => {
     ['one-disk-fails', { moves: [crash('w2', { omitted: true })] }, /“omitted”/],
     ['one-disk-fails', { moves: [crash('w2', { mark: 'done' })] }, /“mark”/],
     ['one-disk-fails', { moves: [crash('w2', { color: 1 })] }, /not valid in this task/],
-    ['one-disk-fails', { moves: [null] }, /does not have the form/],
-    ['one-disk-fails', 'solved', /does not have the form/],
     ['repair-the-ring', { moves: [{ do: 'stabilize', node: 'all', at_step: 20 }] }, /“stabilize all” is not allowed/],
     ['a-lookup-with-fingers', { moves: [{ do: 'lookup', from: 16, key: 1, at_step: 5 }] }, /node|Node/],
     ['a-lookup-with-fingers', { moves: [{ do: 'advance', seconds: 9 }] }, /“advance” is not allowed/],
@@ -110,15 +112,46 @@ describe('an answer that the task does not offer earns nothing', () => {
     ['repair-the-combiner', { functions: { reduce: '() => 5' } }, /does not offer the function “reduce”/],
     ['find-a-fair-rule', { at: 'figure=fairness-map&hadoop=1x2' }, /changes the figure/],
     ['how-many-replicas', { at: 'days=1&replicas=3&repair=daily' }, /changes the number of days/],
+    ['how-many-replicas', { at: 'days=1000&replicas=3&repair=daily&run=2' }, /changes the random run/],
+    ['adding-a-node-to-the-ring', { at: 'keys/12/221692/48/3/+50+5+6' }, /changes the number of keys/],
+    ['adding-a-node-to-the-ring', { at: 'keys/32/7/48/3/+50+63+53' }, /changes the seed/],
+    ['find-a-fair-rule', { at: 'figure=fairness&rule=turns&hadoop=1x2' }, /changes the allocation rule/],
+    ['shorter-tasks', { at: 'figure=task-length&length=12&load=steady' }, /does not offer/],
+    ['the-larger-share', { at: 'figure=large-tasks&memory=99' }, /“99” is not a valid value/],
+    ['a-standby-namenode', { at: 'log=yes&reports=yes&phase=failover' }, /“yes” is not a valid value/],
+    ['your-own-text', { at: 'splits=a%0Aa%0Aa&partitioner=text' }, /changes the partitioner/],
     ['how-many-replicas', { settings: { replicas: 3 } }, /on a page/],
   ])('%s: %j', async (stopId, answer, reason) => {
-    expect(await gradeTask(createTaskAssignment(stopId), answer)).toMatchObject(noPoints(reason))
+    const grade = await gradeTask(createTaskAssignment(stopId), answer)
+    expect(grade).toMatchObject(noPoints(reason))
+    expect(grade.undecided).toBeUndefined()
   })
+})
+
+test.each([
+  ['one-disk-fails', { moves: [null] }],
+  ['one-disk-fails', 'solved'],
+  ['your-own-job', { functions: { map: 5 } }],
+  ['shorter-tasks', { at: 12 }],
+])('a damaged answer is undecided: %s, %j', async (stopId, answer) => {
+  const grade = await gradeTask(createTaskAssignment(stopId), answer)
+  expect(grade).toMatchObject({ ...noPoints(/does not have the form/), undecided: true })
+})
+
+test('the grader knows the URL format of every page that can have a graded task', () => {
+  const isGraded = (page: string) => !isLiveSystemPage(page) || page === 'mapreduce/hdfs-live'
+  expect(Object.keys(PAGE_URL_PARSER_LOADERS)).toEqual(Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS).filter(isGraded))
+})
+
+test('the grader offers the controls that each figure of the Mesos design page has', () => {
+  const fields = { time: ['now_s'], rule: ['rule', 'hadoop', 'pregel'], sizes: ['hadoop', 'pregel'] }
+  for (const [figure, { setting }] of Object.entries(MESOS_DESIGN_FIGURES_BY_NAME))
+    expect(CONTROLLED_FIELDS_OF_FIGURE[figure], figure).toEqual(setting && (fields[setting] ?? [setting]))
 })
 
 test('without a list of moves, a task allows the faults of its solution and many requests', async () => {
   const { scenario } = await loadSetup(createTaskAssignment('a-lookup-with-fingers'))
-  const actions = [{ do: 'fail' }, { do: 'lookup' }, { do: 'crash' }]
+  const actions = [{ do: 'crash' }, { do: 'lookup' }, { do: 'crash' }]
   expect(listAllowedTaskMoves({ solution: { actions } }, scenario)).toEqual([
     { do: 'crash', times: 2 },
     { do: 'lookup', times: 20 },
@@ -180,6 +213,7 @@ describe('an assignment cannot be replayed', () => {
       /is not allowed/,
       createTaskAssignment('one-disk-fails', { solution: { actions: [{ do: 'crash', node: 'namenode' }] } }),
     ],
+    [/same output/, createTaskAssignment('your-own-job', { hidden_input: 'rose red\ncar red\nrose my' })],
     [/hidden input/, createTaskAssignment('your-own-job', { hidden_input: '\n\n' })],
   ])('%s', async (reason, assignment) => {
     expect(await findAssignmentProblems(assignment, LOADING)).toMatchObject([{ reason: expect.stringMatching(reason) }])

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { formatLecturePath } from '../../../src/app/lecture/routing/lectureLink.ts'
+import { findShareableLectureId } from '../../../src/app/lecture/routing/shareableLectureId.ts'
 import { gradeTaskAnswer } from '../../../src/assignments/gradeTask.ts'
 import { listAssignmentItems } from '../../../src/assignments/items.ts'
 import { createModelTaskAnswer } from '../../../src/assignments/modelAnswers.ts'
@@ -66,14 +66,14 @@ describe.each(CHAPTER_IDS)('an assignment with all stops of %s', (id) => {
     const { assignment, text, copy } = await createCopy(await readSections())
     expect(findForbiddenFields(lectureToJsonValue(assignment), ALLOWED)).toContain('.sections.stops.beats.answer')
     expect(findForbiddenFields(JSON.parse(text), ALLOWED)).toEqual([])
-    const link = decompressFromUrl(formatLecturePath(copy).replace('/lecture/~', ''), LECTURE_LIMITS.characters)
+    const link = decompressFromUrl(findShareableLectureId(copy).replace('lecture/~', ''), LECTURE_LIMITS.characters)
     expect(link.ok && findForbiddenFields(link.value, ALLOWED)).toEqual([])
     const [original, copied] = [assignment, copy].map((lecture) =>
       listAssignmentItems(lecture).map(({ id, kind, points, keyStep }) => [id, kind, points, keyStep.at]),
     )
     expect(copied).toEqual(original)
     const answers = assignment.sections.flatMap(({ stops }) =>
-      stops.flatMap(({ beats, optional }) => beats.filter(({ answer }) => answer || optional)),
+      stops.flatMap(({ beats, optional }) => beats.filter(({ kind }) => kind === 'answer' || optional)),
     )
     for (const { claim } of answers) expect(text).not.toContain(JSON.stringify(claim))
   })

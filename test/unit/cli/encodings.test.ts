@@ -2,7 +2,7 @@
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { describe, expect, inject, test } from 'vitest'
-
+import { NOT_UTF8_TEXT } from '../../../src/loading/decodeText.ts'
 import { GERMAN_FILES } from '../../support/germanText.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -17,25 +17,10 @@ function cli(args, bytes) {
   return { status, stderr, output: stdout === '' ? undefined : JSON.parse(stdout) }
 }
 
-/** Matches one line that names the encoding. */
-const WINDOWS = expect.stringMatching(/^.*-1252.*\n$/)
-
 describe('input files in other encodings', { timeout: 0 }, () => {
-  test('run: four accented words in Windows-1252 stay four distinct words', () => {
-    const document =
-      '{"schema": "clusterscope/1", "lab": "mapreduce", "title": "x", "config": {"input": {"text": "\xE9 \xE8 \xEA \xE0"}, "reducers": 1, "workers": 3}, "actions": [{"do": "submit"}]}'
-    const { status, stderr, output } = cli(['run', '-'], document)
-    expect([status, stderr]).toEqual([0, WINDOWS])
-    expect(stderr).toMatchInlineSnapshot(`
-      "standard input: is not UTF-8, so it was read as Windows-1252. If some letters look wrong, save the file as UTF-8
-      "
-    `)
-    expect(output.output[0].pairs).toEqual([
-      ['à', 1],
-      ['è', 1],
-      ['é', 1],
-      ['ê', 1],
-    ])
+  test.each(['run', 'lecture', 'wordcount', 'linearizable'])('%s refuses Windows-1252 and images', (verb) => {
+    for (const bytes of ['{"title": "caf\xE9"}\n', '\xFF\xD8\xFF\xE0\0\x10JFIF\0'])
+      expect(cli([verb, '-'], bytes)).toEqual({ status: 2, stderr: `standard input: ${NOT_UTF8_TEXT}\n` })
   })
 
   test('wordcount: a byte order mark is not part of the first word', () => {
@@ -52,7 +37,7 @@ describe('input files in other encodings', { timeout: 0 }, () => {
       ],
       counters: { MAP_OUTPUT_RECORDS: 23 },
     })
-    expect(stderr).toEqual(bytes === GERMAN_FILES['latin-1.txt'] ? WINDOWS : '')
+    expect(stderr).toBe('')
   })
 
   test('wordcount --words plain: case and punctuation are ignored', () => {
@@ -61,31 +46,6 @@ describe('input files in other encodings', { timeout: 0 }, () => {
       ['rose', 3],
       ['is', 1],
     ])
-  })
-
-  test('an image is rejected, and the error names its format', () => {
-    const { status, stderr } = cli(['wordcount', '-'], '\xFF\xD8\xFF\xE0\0\x10JFIF\0')
-    expect([status, stderr]).toEqual([2, expect.stringMatching(/^.*JPEG.*\n$/)])
-    expect(stderr).toMatchInlineSnapshot(`
-      "standard input: is a JPEG image, not a text file
-      "
-    `)
-  })
-
-  test('wordcount: a text in GBK is rejected, and the error names the encoding', () => {
-    const { status, stderr, output } = cli(['wordcount', '-'], '\xC3\xA8 \xB9\xB7 \xC3\xA8')
-    expect([status, output]).toEqual([2, undefined])
-    expect(stderr).toMatch(/^.*GBK.*\n$/)
-    expect(stderr).toMatchInlineSnapshot(`
-      "standard input: uses an unsupported encoding, such as GBK, Shift JIS or Windows-1251. Save the file as UTF-8
-      "
-    `)
-  })
-
-  test('linearizable: two accented keys in Windows-1252 stay distinct', () => {
-    const history =
-      '{"do":"put","key":"\xE9","value":1,"call":0,"return":1}\n{"do":"get","key":"\xE8","value":null,"call":2,"return":3}\n'
-    expect(cli(['linearizable', '-'], history)).toMatchObject({ stderr: WINDOWS, output: { verdict: true } })
   })
 
   test('at most 20 errors are printed, followed by the number of remaining errors', () => {

@@ -22,9 +22,28 @@ test.each(ASSIGNMENT_IDS)('%s gives full marks to its model answers in a folder'
   const { students, rejected } = JSON.parse(stdout)
   const { max } = students[0]
   expect(students).toMatchObject([{ id: 'ada', score: max, file: handIn }])
-  expect(rejected).toEqual([{ file: join(id, 'report.pdf'), reason: expect.stringContaining('PDF') }])
+  expect(rejected).toEqual([{ file: join(id, 'report.pdf'), reason: expect.stringContaining('not a hand-in') }])
   expect(readFileSync(join(cwd, 'grades.csv'), 'utf8')).toContain(`\r\nada,${max},${max},`)
   expect(JSON.parse(readFileSync(join(cwd, 'results.json'), 'utf8')).score).toBe(max)
+})
+
+test('a later folder replaces an earlier one, and both that and an undecided answer get a warning', () => {
+  const handIn = JSON.parse(grade('assignment-quorums', '--model-answers', 'ada').stdout)
+  const question = 'question-the-smallest-read-quorum'
+  const [before, after] = ['R = 3', 'R = \u001b[2J'].map((choice, i) => {
+    const file = join(`download-${i}`, 'ada_3101_90001_work.json')
+    mkdirSync(join(cwd, `download-${i}`))
+    writeFileSync(join(cwd, file), JSON.stringify({ ...handIn, answers: { [question]: choice } }))
+    return file
+  })
+  const { status, stdout, stderr } = grade('assignment-quorums', 'download-0', './download-1/')
+  expect(status).toBe(0)
+  expect(JSON.parse(stdout).students[0].items).toContainEqual(
+    expect.objectContaining({ id: question, undecided: true }),
+  )
+  expect(stderr).toContain(`Warning: ${before} was replaced by a later download: ${after}\n`)
+  expect(stderr).toContain(`Warning: ${after}: ${question} is undecided. `)
+  expect(stderr).not.toContain('\u001b')
 })
 
 test.each([

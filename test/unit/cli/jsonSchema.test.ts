@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { scenarioJsonSchema } from '../../../src/cli/jsonSchema.ts'
+import { scenarioJsonSchema } from '../../../src/loading/jsonSchema.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { accepts, type JsonSchema } from '../../support/jsonSchema.ts'

@@ -135,7 +135,7 @@ describe('linearizable FILE (docs/command-line.md)', { timeout: 0 }, () => {
       [
         "line 1: do: expected one of "put", "get", "cas", got "pot". Did you mean put?",
         "line 3: return: expected a time at or after the call time 9, got 1",
-        "line 4: invalid JSON: column 1: expected a value, got "x"",
+        "line 4: invalid JSON: column 1: unexpected "x"",
         "line 5: expected an object, got [1]",
         "line 6: value: expected a string, a number, true or false, got []",
         "line 6: return: expected a time at or after the call time 9, got 1",

@@ -3,8 +3,8 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, inject, onTestFinished, test } from 'vitest'
-import { InputError } from '../../../src/cli/portable/inputError.ts'
 import { parseProblemRequest } from '../../../src/cli/problem.ts'
+import { InputError } from '../../../src/library/inputError.ts'
 import { QUIZ_FORMATS } from '../../../src/problems/export/quizFormats.ts'
 import { generateProblemVariants } from '../../../src/problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
@@ -35,6 +35,13 @@ test('a zip is not written to a terminal', () => {
   expect(parseProblemRequest('all', { format: 'moodle' }, true).output).toBe('-')
 })
 
+test('a quiz gets a secret seed, and a worksheet gets the same seed as its answer key', () => {
+  const seedOf = (options) => parseProblemRequest('all', options, false).firstSeed
+  expect(Math.min(seedOf({ format: 'moodle' }), seedOf({ format: 'qti' }))).toBeGreaterThanOrEqual(1e9)
+  expect(seedOf({ format: 'moodle', seed: '7' })).toBe(7)
+  expect(seedOf({ format: 'worksheet' })).toBe(seedOf({ format: 'answer-key' }))
+})
+
 describe('problem', { tags: ['slow'] }, () => {
   test('lists the types', () => {
     expect(jsonLinesOf([]).map(({ type }) => type)).toEqual(PROBLEM_TYPES.map(({ id }) => id))
@@ -54,12 +61,17 @@ describe('problem', { tags: ['slow'] }, () => {
     expect(jsonLinesOf(['chord-fingers', '--seed', '9'])).toEqual([lines[2]])
   })
 
+  test('without --seed, a quiz has problems that students cannot predict', () => {
+    const exportQuiz = () => String(problem(['chord-fingers', '--format', 'moodle']).stdout)
+    expect(exportQuiz()).not.toBe(exportQuiz())
+  })
+
   test.each(Object.keys(QUIZ_FORMATS))(
     '--format %s writes the same bytes anywhere, in any time zone',
     async (format) => {
       const groups = await generateProblemVariants({ types: PROBLEM_TYPES, count: 2, firstSeed: 1 })
       const expected = Buffer.from(QUIZ_FORMATS[format].write(groups))
-      const args = ['all', '--count', '2', '--format', format]
+      const args = ['all', '--seed', '1', '--count', '2', '--format', format]
       expect(problem(args, 'Asia/Tokyo').stdout.equals(expected)).toBe(true)
       const file = join(createFolder(), 'export')
       expect(problem([...args, '--output', file], 'America/Lima').stdout).toHaveLength(0)

@@ -38,6 +38,7 @@ describe('the command line', { tags: ['slow'] }, () => {
     expect(cli('p.js', SOURCE, 'run', '--commands', 'A:send').result()).toEqual(expected)
     expect(cli('p.mjs', windowsText, 'trace', '--commands', 'A:send').result()).toEqual(expected)
     expect(cli('p.js', Buffer.from(windowsText, 'utf16le'), 'run', '--commands=A:send').result()).toEqual(expected)
+    expect(await run(windowsText, { commands: ['A:send'] })).toEqual(expected)
     expect(cli('-', SOURCE, 'run', '--commands', 'A:send').result()).toEqual(expected)
   })
 

@@ -30,6 +30,14 @@ describe.each(['run', 'trace'])('%s', { timeout: 0, tags: ['slow'] }, (verb) => 
     expect(cli([verb, '--violations'], ringOf(1001)).result.violations).toEqual([])
   })
 
+  test('prints the warnings of a Spark program with their lines', () => {
+    const config = { program: "const words = sc.parallelize(['1', '2'], 1)\nwords.reduce((a, b) => a + b)" }
+    const document = { schema: 'clusterscope/1', lab: 'spark', title: 'Test', config, actions: [{ do: 'submit' }] }
+    const { result, warnings } = cli([verb], document)
+    expect(result.warnings).toMatchObject([{ code: 'textAddition' }])
+    expect(warnings).toEqual([`Warning: Line 2: ${result.warnings[0].text}`])
+  })
+
   test('reports migrated and skipped actions on standard error', () => {
     const file = new URL('../../released/scenarios/mesos-answer-yourself.json', import.meta.url)
     const actions = [

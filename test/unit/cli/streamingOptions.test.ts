@@ -1,8 +1,8 @@
 import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { InputError } from '../../../src/cli/portable/inputError.ts'
 import { formatHadoopCommandParts } from '../../../src/cli/streaming/hadoopCommand.ts'
 import { parseStreamingJob } from '../../../src/cli/streaming/parseStreamingJob.ts'
+import { InputError } from '../../../src/library/inputError.ts'
 import { parseStreamingFlags } from '../../../src/protocols/mapreduce/streaming/streamingFlags.ts'
 
 /** Splits a command line at spaces. Double quotes keep words together. */

@@ -26,13 +26,13 @@ describe('the check of input files', () => {
   }
 
   test.each([
-    ['UTF-16', 'in/a', UTF16, 'UTF-16'],
-    ['UTF-16 without a byte order mark', 'in/a', UTF16.slice(2), 'UTF-16'],
-    ['compressed UTF-16', 'in/a.gz', gzipSync(Buffer.from(UTF16, 'latin1')).toString('latin1'), 'UTF-16'],
-    ['Windows-1252', 'in/a', 'caf\xe9 au lait\n', 'UTF-8'],
-    ['gzip without .gz', 'in/a', gzipSync('a').toString('latin1'), 'gzip'],
-  ])('names %s', async (_, name, content, word) => {
-    expect(await warningsOf({ [name]: content })).toEqual([expect.stringContaining(word)])
+    ['UTF-16', 'in/a', UTF16],
+    ['UTF-16 without a byte order mark', 'in/a', UTF16.slice(2)],
+    ['compressed UTF-16', 'in/a.gz', gzipSync(Buffer.from(UTF16, 'latin1')).toString('latin1')],
+    ['Windows-1252', 'in/a', 'caf\xe9 au lait\n'],
+    ['gzip without .gz', 'in/a', gzipSync('a').toString('latin1')],
+  ])('warns of %s', async (_, name, content) => {
+    expect(await warningsOf({ [name]: content })).toEqual([expect.stringContaining(`${name} is not UTF-8`)])
   })
 
   test('gives one warning for many files', async () => {
@@ -171,7 +171,7 @@ describe.skipIf(process.platform === 'win32')('the verb streaming', { tags: ['sl
 
   test('warns about its files even if the job fails', () => {
     const { status, warnings } = streaming(createJobFolder({ in: UTF16, 'm.sh': 'sort\r\n' }), '-mapper', 'sh m.sh')
-    expect([status, warnings]).toEqual([1, [expect.stringContaining('UTF-16'), expect.stringContaining('CRLF')]])
+    expect([status, warnings]).toEqual([1, [expect.stringContaining('UTF-8'), expect.stringContaining('CRLF')]])
   })
 
   test.for(['old.py', 'python3 old.py', 'python3 new.py', 'python2.0 old.py'])(

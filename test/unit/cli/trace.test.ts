@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { createTraceStepFormatter } from '../../../src/cli/traceStep.ts'
 import { resultOfRecorder } from '../../../src/engine/record/recordedResult.ts'
 import { StepStream } from '../../../src/engine/record/stepStream.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
+import { createTraceStepFormatter } from '../../../src/narration/traceStep.ts'
 import { chordScenario, finishedRecorder, publicScenario, read, shortScenarioNames } from '../../support/scenarios.ts'
 import { testScenarios } from '../../support/testScenarios.ts'
 

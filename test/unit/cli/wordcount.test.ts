@@ -162,24 +162,22 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
   }, () => {
     const folder = mkdtempSync(join(tmpdir(), 'wordcount-'))
     try {
-      const text = `${readFileSync(declaration, 'utf8')}\n`.repeat(600)
+      const text = `${readFileSync(declaration, 'utf8')}\n`.repeat(1200)
       const late = Buffer.from(`${text}caf\xe9 caf\xe9`, 'latin1')
       const expected = countWords(Buffer.from(text), { ...shape, reducers: 1 }, 1e6, 5)
       const file = join(folder, 'text.txt')
-      for (const [data, note] of [
-        [text, ''],
-        [`\ufeff${text}`, ''],
-        [late, '1252'],
-      ] as const) {
+      for (const data of [text, `\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le')]) {
         writeFileSync(file, data)
         // Also run from the sources, which start their workers differently from the package.
         const program = data === text ? ['--import', 'tsx', 'src/cli/main.ts'] : undefined
         const { status, stdout, stderr } = wordcount([file, '--top', '5', '--split-bytes', '1000000'], '', program)
-        expect([status, stderr.includes(note)]).toEqual([0, true])
-        const result = JSON.parse(stdout) as typeof expected
-        expect(result.top).toEqual(expected.top)
-        if (note === '') expect(result).toMatchObject(expected)
-        else expect(stderr.replace(file, 'FILE')).toMatchSnapshot()
+        expect(status, stderr).toBe(0)
+        expect(JSON.parse(stdout)).toMatchObject(expected)
+      }
+      for (const data of [late, late.subarray(-100_000)]) {
+        writeFileSync(file, data)
+        for (const refused of [wordcount([file], ''), wordcount(['-'], data)])
+          expect(refused).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining('UTF-8') })
       }
     } finally {
       rmSync(folder, { recursive: true })

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { looksLikeHistory, parseOperationHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { parseOperationHistory, startsWithHistoryRecord } from '../../../src/engine/linearizability/readHistory.ts'
 import { linearizability } from '../../../src/index.ts'
 
 const maelstrom = readFileSync('test/cases/lin-maelstrom-history.txt', 'utf8')
@@ -12,7 +12,7 @@ test.each([
   ['starting with the nemesis', `:nemesis\t:info\t:start\tnil\n${maelstrom}`],
   ['with a multiline error', maelstrom.replace(':net-timeout', 'closed: "a (b\n  at Client.java:7')],
 ])('history.txt %s has a stale read of key 7', (_, text) => {
-  expect(looksLikeHistory(text)).toBe(true)
+  expect(startsWithHistoryRecord(text)).toBe(true)
   const { verdict, operations, witness } = linearizability(text)
   expect([verdict, operations]).toEqual([false, 8])
   expect(new Set(witness.map(({ key }) => key))).toEqual(new Set([7]))
@@ -57,5 +57,5 @@ test('damaged rows are reported by line, also after an error column', () => {
 })
 
 test('a numbered list is not a history', () => {
-  expect(looksLikeHistory('1\tinvoke the muse\n2\tok')).toBe(false)
+  expect(startsWithHistoryRecord('1\tinvoke the muse\n2\tok')).toBe(false)
 })

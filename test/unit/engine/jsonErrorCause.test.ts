@@ -48,3 +48,9 @@ test.each(['[1▸}', '{"a": "say “hi”" ▸"b": 1}', '{"a": ▸}'])('no cause
 test.each(['[\n// first\n{"do": "get"}]', '// first'])('an error in a history names its cause: %j', (text) => {
   expect(parseOperationHistory(text).errors[0].text).toContain(causeOf(MISTAKES.comment[0]))
 })
+
+test('a missing comma is named as the cause', () => {
+  expect(describeJsonSyntaxError('{"a": 1\n"b": 2}')).toMatchInlineSnapshot(
+    `"line 2, column 1: expected "," or a closing bracket. Add a comma after the previous value."`,
+  )
+})

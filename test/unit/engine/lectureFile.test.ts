@@ -1,12 +1,13 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { lectureJsonSchema } from '../../../src/cli/jsonSchema.ts'
 import {
   countNonOptionalLectureStops,
+  keyStepWithoutKind,
   listLectureScreens,
   serializeLecture,
 } from '../../../src/engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../src/engine/lecture/lectureSchema.ts'
+import { lectureJsonSchema } from '../../../src/loading/jsonSchema.ts'
 import { readLecture } from '../../../src/loading/readLecture.ts'
 import { removeAccents } from '../../reword/removeAccents.ts'
 import { accepts } from '../../support/jsonSchema.ts'
@@ -50,7 +51,9 @@ describe('a valid lecture', () => {
 
   test("uses the scenario's key steps if a stop lists none", async () => {
     const { lecture } = await read(lectureOf([stop({ beats: undefined })]))
-    expect(lecture.sections[0].stops[0].beats).toEqual(JSON.parse(publicText('chord-join-50')).beats)
+    expect(lecture.sections[0].stops[0].beats.map(keyStepWithoutKind)).toEqual(
+      JSON.parse(publicText('chord-join-50')).beats,
+    )
   })
 
   test('is unchanged after saving and reading, also with a byte order mark and CRLF', async () => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { checkHistoryLinearizability, serializeHistoryValue } from '../../../src/engine/linearizability/checkHistory.ts'
-import { looksLikeHistory, parseOperationHistory } from '../../../src/engine/linearizability/readHistory.ts'
+import { parseOperationHistory, startsWithHistoryRecord } from '../../../src/engine/linearizability/readHistory.ts'
 import { expectErrors } from '../protocols/quorum/validationErrors.ts'
 
 /** Returns the verdict for a history text followed by the line numbers of its witness, or the validation errors. */
@@ -134,11 +134,11 @@ describe('histories with two events per operation', () => {
 })
 
 test('a history is distinguished from a scenario and from plain text', () => {
-  expect(looksLikeHistory('{:process 0, :type :invoke, :f :read}')).toBe(true)
-  expect(looksLikeHistory('{"client":1,"do":"put","value":"{","call":1,"return":2}')).toBe(true)
-  expect(looksLikeHistory('[\n {"f":"read","type":"invoke"}]')).toBe(true)
-  expect(looksLikeHistory('{"schema":"clusterscope/1","lab":"chord","actions":[{"do":"heal"}]}')).toBe(false)
-  expect(looksLikeHistory('# to be: or not')).toBe(false)
-  expect(looksLikeHistory('#title of: a text')).toBe(false)
-  expect(looksLikeHistory(':) smile')).toBe(false)
+  expect(startsWithHistoryRecord('{:process 0, :type :invoke, :f :read}')).toBe(true)
+  expect(startsWithHistoryRecord('{"client":1,"do":"put","value":"{","call":1,"return":2}')).toBe(true)
+  expect(startsWithHistoryRecord('[\n {"f":"read","type":"invoke"}]')).toBe(true)
+  expect(startsWithHistoryRecord('{"schema":"clusterscope/1","lab":"chord","actions":[{"do":"heal"}]}')).toBe(false)
+  expect(startsWithHistoryRecord('# to be: or not')).toBe(false)
+  expect(startsWithHistoryRecord('#title of: a text')).toBe(false)
+  expect(startsWithHistoryRecord(':) smile')).toBe(false)
 })

@@ -1,7 +1,7 @@
 import { expect } from 'vitest'
 import { formatErrorLines } from '../../../src/engine/scenario/createExpectedGotError.ts'
-import { parseScenario } from '../../../src/engine/scenario/parseScenario.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
+import { parseScenario } from '../../support/parseScenario.ts'
 
 /** Returns the paths of a document's validation errors, and compares the messages with a wording snapshot. */
 export function rejectedPaths(document: unknown): string[] {

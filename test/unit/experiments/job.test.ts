@@ -162,12 +162,12 @@ describe('a sweep', () => {
 describe('a result as CSV', () => {
   test('a run has one row per summary value, series point and reference point, each with the parameters', () => {
     expect(formatExperimentCsv(coinResult(COIN_VALUES)).split('\r\n')).toEqual([
-      '"experiment","tosses","side","fairCoin","seed","kind","name","source","x","y"',
-      '"chord/coin",10,"heads",true,1,"figure","mean",,,5',
-      '"chord/coin",10,"heads",true,1,"series","heads",,0,0.25',
-      '"chord/coin",10,"heads",true,1,"series","heads",,1,0.75',
-      '"chord/coin",10,"heads",true,1,"reference","half","by ""definition""",5,0',
-      '"chord/coin",10,"heads",true,1,"reference","half","by ""definition""",5,1',
+      'experiment,tosses,side,fairCoin,seed,kind,name,source,x,y',
+      'chord/coin,10,heads,true,1,figure,mean,,,5',
+      'chord/coin,10,heads,true,1,series,heads,,0,0.25',
+      'chord/coin,10,heads,true,1,series,heads,,1,0.75',
+      'chord/coin,10,heads,true,1,reference,half,"by ""definition""",5,0',
+      'chord/coin,10,heads,true,1,reference,half,"by ""definition""",5,1',
       '',
     ])
   })
@@ -176,18 +176,16 @@ describe('a result as CSV', () => {
     const results = parameterValuesPerSweepRun(sweep, COIN_VALUES).slice(0, 2).map(coinResult)
     const lines = formatSweepCsv(sweep, results).split('\r\n')
     expect(lines.slice(1, 4)).toEqual([
-      '"chord/coin",2,"heads",true,1,"series","heads",,2,1',
-      '"chord/coin",4,"heads",true,1,"series","heads",,4,2',
-      '"chord/coin",,,,,"reference","heads","Bernoulli 1713, part IV",2,1',
+      'chord/coin,2,heads,true,1,series,heads,,2,1',
+      'chord/coin,4,heads,true,1,series,heads,,4,2',
+      'chord/coin,,,,,reference,heads,"Bernoulli 1713, part IV",2,1',
     ])
     expect(lines).toHaveLength(7)
     expect(formatSweepCsv(sweep, [])).toBe('')
   })
 
   test('a NaN result is an empty cell', () => {
-    expect(formatExperimentCsv({ ...coinResult(COIN_VALUES), summary: { mean: Number.NaN } })).toContain(
-      '"mean",,,\r\n',
-    )
+    expect(formatExperimentCsv({ ...coinResult(COIN_VALUES), summary: { mean: Number.NaN } })).toContain('mean,,,\r\n')
   })
 })
 

@@ -13,7 +13,7 @@ import { buildCombinedSystemsViewModel } from '../../../src/labs/stack/model/sta
 import { buildThreadsViewModel } from '../../../src/labs/threads/model/threadsViewModel.ts'
 import { buildWebTiersViewModel, findCachedVersion } from '../../../src/labs/tiers/model/tiersViewModel.ts'
 import { loadAllProtocols } from '../../../src/narration/registry.ts'
-import { findSubjectsOfHeadline } from '../../../src/upgrade/subjectsOfHeadline.ts'
+import { findSubjectsOfHeadline } from '../../../src/narration/story/subjectsOfHeadline.ts'
 import { changeLesson } from '../../support/changedRuns.ts'
 
 beforeAll(loadAllProtocols)

@@ -25,7 +25,7 @@ describe.each(CHAPTER_IDS)('%s', async (id) => {
         choices.filter(({ correct }) => correct),
         claim,
       ).toHaveLength(1)
-      expect(next.answer && next.check.length > 0, claim).toBe(true)
+      expect(next.kind === 'answer' && next.check.length > 0, claim).toBe(true)
     }
   })
 

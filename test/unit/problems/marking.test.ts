@@ -1,78 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { gradeProblemAnswers, parseStudentAnswer } from '../../../src/problems/marking.ts'
+import { gradeProblemAnswers } from '../../../src/problems/marking.ts'
 import type { ProblemPart } from '../../../src/problems/problem.ts'
 import { createProblemRandomGenerator } from '../../../src/problems/problemRandom.ts'
-
-const parse = (kind: 'number' | 'list' | 'set', text: string) => parseStudentAnswer({ input: { kind } }, text)
-
-describe('parseStudentAnswer', () => {
-  it.each([
-    '49',
-    ' 49 ',
-    'N49',
-    'n49',
-    'node 49',
-    'Key 49.',
-    '49 MB',
-    '４９',
-    '049',
-    '4.9e1',
-    'R=49',
-    'R = 49',
-    'version 49',
-    '(e, 49)',
-    '<"e",49>',
-  ])('reads %j as 49', (text) => {
-    expect(parse('number', text)).toEqual({ ok: true, value: 49 })
-  })
-
-  it('reads a thousands separator', () => {
-    expect(parse('number', '1,024')).toEqual({ ok: true, value: 1024 })
-  })
-
-  it.each(['', ' ', 'many', '4 9', '4,9', '1e', '2 GB', '(4, 9)', 'R >= 4', '9'.repeat(400)])(
-    'rejects %j as a number',
-    (text) => {
-      expect(parse('number', text).ok).toBe(false)
-    },
-  )
-
-  it.each([
-    '8 42 5',
-    '8,42,5',
-    'N8 → N42 → N5',
-    '8->42->5',
-    '8 => 42 > 5',
-    '8-42-5',
-    'N8-N42-N5',
-    '[8; 42 and 5]',
-    '⟨8,42,5⟩',
-    '<8,42,5>',
-    'V(e) = [8, 42, 5]',
-    'N8 => N42 ==> N5',
-    '(e, 8), (e, 42), (e, 5)',
-    '1. 8 2. 42 3. 5',
-  ])('reads the path %j in order', (text) => expect(parse('list', text)).toEqual({ ok: true, value: [8, 42, 5] }))
-
-  it('sorts a set and drops repeated items', () => {
-    expect(parse('set', '{K9, K2, K9}')).toEqual({ ok: true, value: [2, 9] })
-  })
-
-  it('distinguishes an empty set from a missing answer', () => {
-    expect(parse('set', 'None')).toEqual({ ok: true, value: [] })
-    expect(['', ', ,', '3-5'].map((text) => parse('set', text).ok)).toEqual([false, false, false])
-  })
-
-  it('names the unreadable item of a list', () => {
-    expect(parse('list', '8, 4x, 5')).toEqual({ ok: false, error: expect.stringContaining('4x') })
-  })
-
-  it('accepts only the options of a choice', () => {
-    const part = { input: { kind: 'choice', options: ['Yes', 'No'] } } as const
-    expect(parseStudentAnswer(part, ' yes')).toEqual({ ok: true, value: 'Yes' })
-    expect(parseStudentAnswer(part, '').ok).toBe(false)
-  })
-})
 
 describe('gradeProblemAnswers', () => {
   const common = { label: '', explanation: '', at: 'end' }

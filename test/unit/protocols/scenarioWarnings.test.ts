@@ -27,6 +27,10 @@ describe('a duplicated field', () => {
     expect(await warningCodes(twice)).toEqual([['duplicateField', 'config.w']])
   })
 
+  test('is found by the library after a byte order mark', async () => {
+    expect(await warningCodes(`\uFEFF${twice}`)).toEqual([['duplicateField', 'config.w']])
+  })
+
   test('is reported on standard error, and the run uses its last value', { tags: ['slow'] }, async () => {
     const { status, stdout, stderr } = spawnSync(process.execPath, [inject('cli'), 'run', '-'], {
       input: twice,

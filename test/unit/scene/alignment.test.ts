@@ -130,7 +130,7 @@ describe('the parts of a run', () => {
     const parts = groupStepsByScenarioAction(recording, scenario.actions)
     expect(parts.map((part) => part.length)).toEqual([0, 9, 4, 4, 8, 4, 4, 1, 1, 3, 3])
     expect(parts.slice(1).map((part) => recording.step(part[0] as number)?.kind)).toEqual(
-      scenario.actions.map(({ do: verb }) => (verb === 'fail' ? 'crash' : 'command')),
+      scenario.actions.map(({ do: verb }) => (verb === 'crash' ? 'crash' : 'command')),
     )
     const stops = recording.steps.filter((step) => recording.stopAfter(step.index - 1) === step.index)
     expect(parts.flat()).toEqual(stops.map(({ index }) => index))

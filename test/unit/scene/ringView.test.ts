@@ -13,8 +13,7 @@ import {
   visibleRingArcs,
   zoomRingLayout,
 } from '../../../src/labs/dht/ring/ringViewport.ts'
-import { isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
-import { DEFAULT_CAMERA } from '../../../src/scene/graphics/defaultCamera.ts'
+import { DEFAULT_CAMERA, isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
 import { distance, rectsOverlap } from '../../../src/scene/graphics/geometry.ts'
 import type { RingLayout } from '../../../src/scene/graphics/ringGeometry.ts'
 import { ringIdAtPoint, ringPointAtId } from '../../../src/scene/graphics/ringGeometry.ts'

@@ -1,9 +1,11 @@
 import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
-import { createServer } from 'node:http'
+import { createServer, request } from 'node:http'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
+import { buffer } from 'node:stream/consumers'
+import { gunzipSync } from 'node:zlib'
 import { strFromU8, unzipSync } from 'fflate'
 import { beforeEach, describe, expect, onTestFinished, test } from 'vitest'
 import { writeSiteFileList } from '../../../scripts/release/siteFileListPlugin.ts'
@@ -84,26 +86,57 @@ describe('the zip of the site', () => {
   })
 })
 
-test('the server compresses text for a browser that accepts it, and sends the latest content', async () => {
-  write('dist/index.html', 'old '.repeat(1000))
-  write('dist/picture.png', 'picture')
-  const handleRequest = createUncachedSiteHandler(join(project, 'dist'))
-  const server = createServer((request, response) => void handleRequest(request, response))
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => server.close().closeAllConnections())
-  const get = async (path, accepted = 'gzip, br') => {
-    const url = `http://127.0.0.1:${server.address().port}/${path}`
-    const response = await fetch(url, { headers: { 'Accept-Encoding': accepted } })
-    const { headers } = response
-    return [headers.get('Content-Encoding'), Number(headers.get('Content-Length')) < 100, await response.text()]
+describe('the server', () => {
+  /** Returns a function that requests a path exactly as it is written, and leaves the content compressed. */
+  async function serveSite() {
+    const server = createServer(createUncachedSiteHandler(join(project, 'dist')))
+    await once(server.listen(0, '127.0.0.1'), 'listening')
+    onTestFinished(() => server.close().closeAllConnections())
+    return async (path, headers = {}, method = 'GET') => {
+      const sent = request({ host: '127.0.0.1', port: server.address().port, path, headers, method }).end()
+      const [response] = await once(sent, 'response')
+      return { status: response.statusCode, ...response.headers, content: await buffer(response) }
+    }
   }
 
-  expect(await get('')).toEqual(['gzip', true, 'old '.repeat(1000)])
-  for (const accepted of ['identity', 'gzip;q=0'])
-    expect(await get('', accepted)).toEqual([null, false, 'old '.repeat(1000)])
-  expect(await get('picture.png')).toEqual([null, true, 'picture'])
-  write('dist/index.html', 'new')
-  write('dist/new.js', 'added')
-  expect(await get('')).toEqual(['gzip', true, 'new'])
-  expect(await get('new.js')).toEqual(['gzip', true, 'added'])
+  test('compresses text for a browser that accepts it, and sends the latest content', async () => {
+    write('dist/index.html', 'old '.repeat(1000))
+    write('dist/picture.png', 'picture')
+    const get = await serveSite()
+    const read = async (path, accepted = 'gzip, br') => {
+      const { 'content-encoding': encoding, content } = await get(path, { 'Accept-Encoding': accepted })
+      return [encoding, content.length < 100, String(encoding === 'gzip' ? gunzipSync(content) : content)]
+    }
+
+    expect(await read('/')).toEqual(['gzip', true, 'old '.repeat(1000)])
+    for (const accepted of ['identity', 'gzip;q=0'])
+      expect(await read('/', accepted)).toEqual([undefined, false, 'old '.repeat(1000)])
+    expect(await read('/picture.png')).toEqual([undefined, true, 'picture'])
+    write('dist/index.html', 'new')
+    write('dist/new.js', 'added')
+    expect(await read('/')).toEqual(['gzip', true, 'new'])
+    expect(await read('/new.js')).toEqual(['gzip', true, 'added'])
+  })
+
+  test('sends types, caching rules and redirects, and no file outside the site', async () => {
+    for (const file of ['dist/assets/a.wasm', 'dist/manual/index.html', 'private.txt']) write(file, 'content')
+    const get = await serveSite()
+    const asset = await get('/assets/a.wasm?v=1', { Range: 'bytes=5-2' })
+    expect(asset).toMatchObject({
+      status: 200,
+      'content-type': 'application/wasm',
+      'cache-control': 'max-age=31536000, immutable',
+      'x-content-type-options': 'nosniff',
+      'access-control-allow-origin': '*',
+    })
+    expect(await get('/assets/a.wasm', { 'If-None-Match': asset.etag })).toMatchObject({ status: 304 })
+    expect(await get('/manual')).toMatchObject({ status: 302, location: 'manual/' })
+    expect(await get('/manual/')).toMatchObject({
+      'content-type': 'text/html;charset=utf-8',
+      'cache-control': 'no-cache',
+    })
+    expect(await get('/manual/', {}, 'POST')).toMatchObject({ status: 405 })
+    for (const path of ['/../private.txt', '/..%2fprivate.txt', '/%2e%2e/private.txt', '/assets/', '/%', '/%00'])
+      expect(await get(path), path).toMatchObject({ status: 404 })
+  })
 })

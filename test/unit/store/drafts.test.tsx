@@ -7,7 +7,9 @@ import {
 } from '../../../src/labs/custom/editor/protocolDrafts.ts'
 import { loadJobDraftStore } from '../../../src/labs/mapreduce/functions/jobDraftStorage.ts'
 import { sparkProgramDraftStore } from '../../../src/labs/spark/editor/sparkProgramDraftStore.ts'
+import { readExampleSource } from '../../../src/protocols/custom/examples.ts'
 import { DraftStore, unsavedDrafts } from '../../../src/store/drafts/DraftStore.ts'
+import releasedExamples from '../../released/exampleProtocols.json' with { type: 'json' }
 
 const input = (length: number) => [{ name: 'a', text: 'a'.repeat(length) }]
 const jobWithMap = (map: string) => ({ jobs: [{ map, reduce: 'r' }] })
@@ -16,6 +18,10 @@ const reload = () => unsavedDrafts.clear()
 /** Replaces the storage with one that refuses values of more than `maxLength` characters. */
 function limitStorage(maxLength: number, values: Record<string, string> = {}): void {
   const methods = {
+    get length() {
+      return Object.keys(values).length
+    },
+    key: (index: number) => Object.keys(values)[index] ?? null,
     getItem: (key: string) => values[key] ?? null,
     removeItem: (key: string) => delete values[key],
     setItem(key: string, text: string) {
@@ -112,5 +118,24 @@ describe('drafts of earlier releases', () => {
     localStorage.setItem('clusterscope.protocolDraft.1-2', JSON.stringify(draft))
     localStorage.setItem('clusterscope.protocolDraft.3-4', '{')
     expect(listProtocolDrafts()).toEqual([draft])
+  })
+
+  test('a draft of a released example gets today’s code, like the run beside which it is shown', () => {
+    const [released, current] = [releasedExamples['paxos.js'], readExampleSource({ file: 'paxos.js' })]
+    for (const [text, expected] of [
+      [released, current],
+      ['edited', 'edited'],
+    ]) {
+      const fields = {
+        id: '1-2',
+        example: '',
+        title: 'T',
+        runPath: '/custom/custom-new',
+        isSetAside: false,
+        savedAt_ms: 1,
+      }
+      localStorage.setItem('clusterscope.protocolDraft.1-2', JSON.stringify({ ...fields, text, runSource: released }))
+      expect(listProtocolDrafts()).toEqual([{ ...fields, text: expected, runSource: current }])
+    }
   })
 })

@@ -2,16 +2,16 @@ import { readFileSync } from 'node:fs'
 import zlib from 'node:zlib'
 import { deflateSync, zlibSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
+import { hashEventName } from '../../../src/engine/run/eventHash.ts'
 import { runAndTraceEvents } from '../../../src/engine/run/runTrace.ts'
 import { stableNameOfStep } from '../../../src/engine/run/stableNamesOfSteps.ts'
-import { parseScenario } from '../../../src/engine/scenario/parseScenario.ts'
 import { type Scenario, toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../src/narration/registry.ts'
 import { type BranchDefinition, BranchTree } from '../../../src/store/session/branchTree.ts'
-import { hashEventName } from '../../../src/store/url/eventHash.ts'
 import { formatLink, type LinkError, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
 import { compressForUrl, decompressFromUrl } from '../../../src/store/url/urlCompression.ts'
+import { parseScenario } from '../../support/parseScenario.ts'
 
 const join50 = load('chord-join-50')
 const own = { builtIn: undefined } as const
@@ -62,7 +62,7 @@ describe('a link to a built-in scenario', () => {
     ['/chord/chord-join-50', 'chord', { kind: 'builtIn', name: 'chord-join-50' }, 0],
     ['/chord/chord-join-50/12', 'chord', { kind: 'builtIn', name: 'chord-join-50' }, 12],
   ])('%j is parsed', (path, lab, scenario, cursor) => {
-    const link = { lab, scenario, cursor, event: undefined, branches: [], branch: 0, usesV1Numbering: true }
+    const link = { lab, scenario, cursor, event: undefined, branches: [], branch: 0, version: undefined }
     expect(parseLink(path === '' ? '/' : path)).toEqual({ ok: true, link })
   })
 
@@ -97,13 +97,9 @@ describe('a link that contains its scenario', () => {
         event: undefined,
         branches: origins,
         branch: 2,
-        usesV1Numbering: false,
+        version: 2,
       },
     })
-  })
-
-  test('is parsed even if another program encoded its tilde as %7E', () => {
-    expect(parseLink(linkOf(join50).replace('~', '%7E')).ok).toBe(true)
   })
 
   test('is rejected with the validation errors if its scenario is invalid', () => {
@@ -272,23 +268,6 @@ describe('the branches of a link', () => {
     if ('kind' in target) throw new Error(target.title)
     expect(target.tree.origins[0]?.action.at_step).toBe(16)
     expect(target.hasUnmatchedActions).toBe(true)
-  })
-
-  test('build on a scenario whose user actions are moved to their events, or are reported as unmatched', async () => {
-    const withUserAction = (at_step: number, at_event: string) => {
-      const actions = [...join50.actions, { do: 'crash', node: 4, at_step, at_event }]
-      const result = parseLink('/chord/chord-join-50/3')
-      if (!result.ok) throw new Error('the link was not read')
-      return resolveLink(result.link, { ...join50, actions }, undefined)
-    }
-    // The event was step 5 when the link was created, and is step 1 in the current run.
-    const event = stableNameOfStep(runAndTraceEvents(getLoadedProtocol('chord'), join50, 1), 1) as string
-    const moved = await withUserAction(5, event)
-    if ('kind' in moved) throw new Error(moved.title)
-    expect(moved.scenario.actions.at(-1)).toMatchObject({ do: 'crash', at_step: 1, at_event: event })
-    expect(moved.tree.branch(0).scenario).toBe(moved.scenario)
-    expect(moved.hasUnmatchedActions).toBe(false)
-    expect(await withUserAction(5, 'notify 9>9')).toMatchObject({ hasUnmatchedActions: true })
   })
 
   test('from the first release keep their event and message in a user’s job, although each map task now takes one more step', async () => {

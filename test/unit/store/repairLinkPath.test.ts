@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { parseLink } from '../../../src/store/url/link.ts'
 import { repairLinkPath } from '../../../src/store/url/repairLinkPath.ts'
 
 const packed = `eNolzDEOgCAMRuG7_DODjPYqxhiERh0E0lYXwt0lcX_va3hB3mGXkOPJCloaahDOBpocQrSrZFBDKiAkKRUON6uGg0HzKGxT4zqUqffVIT7y375_cXgeAQ`
@@ -16,13 +17,8 @@ const corruptions: readonly (readonly [string, (path: string) => string])[] = [
   ...['.', ')', ').', ',', ';', '"', '”', '»', '>', ' ', '%20', '/', '//'].map(
     (end) => [`${end} at the end`, (path: string) => path + end] as const,
   ),
-  ['an extra slash in the middle', (path) => path.replace('/', '//')],
-  ['a missing leading slash', (path) => path.slice(1)],
-  ['an encoded #', (path) => `%23${path}`],
   ['percent-encoding', encodeURIComponent],
-  ['double percent-encoding', (path) => encodeURIComponent(encodeURIComponent(path))],
-  ['a line break', (path) => `${path.slice(0, 12)}%0D%0A${path.slice(12)}`],
-  ['a line break in a reply', (path) => `${path.slice(0, 12)}%0A%3E%20${path.slice(12)}`],
+  ['an encoded tilde', (path) => path.replace('~', '%7E')],
 ]
 
 test('a link to a step survives the formatting characters that chat apps put around it', () => {
@@ -34,4 +30,18 @@ describe.each(links)('a link to %s', (_, path) => {
   test.each(corruptions)('survives %s', (_name, corrupt) => {
     expect(repairLinkPath(corrupt(path))).toBe(path)
   })
+})
+
+test.each([
+  'chord/chord-join-50/8',
+  '//chord/chord-join-50/8',
+  '/chord//chord-join-50/8',
+  '/chord/chord-join-50//8',
+  '/chord/chord-%0D%0Ajoin-50/8',
+  '/chord/chord-join-50/1%0A%3E%202',
+  '/chord/chord-join-50%/8',
+  '%252Fchord%252Fchord-join-50%252F8',
+  `/chord/chord-join-50/11/${packed.slice(0, 70)}=${packed.slice(70)}`,
+])('any other damage is reported, with the advice to copy the link again: %s', (path) => {
+  expect(parseLink(repairLinkPath(path)).problem.lines.at(-1)).toContain('Copy the link again')
 })

@@ -1,32 +1,49 @@
 import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
-import type { StudentGrade } from '../../../assignments/grades.ts'
 import { listAssignmentItems } from '../../../assignments/items.ts'
+import type { HandInSelection } from '../../../assignments/selectHandIns.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { HasFormulasContext } from '../../../ui/formula/TextWithFormulas.tsx'
-import { describeClass, summarizeClass } from './classSummary.ts'
+import { applyStudentFilter, describeClass, type StudentFilter, summarizeClass } from './classSummary.ts'
 import { downloadFeedbackOfClass, downloadGradebook } from './downloads.ts'
-import { resolveDuplicates } from './duplicateHandIns.ts'
-import { DuplicateFiles, HandInNotes, RejectedFiles } from './FileProblems.tsx'
+import { DuplicateFiles, HandInNotes, RejectedFiles, ReplacedFiles } from './FileProblems.tsx'
 import styles from './GradingPage.module.css'
 import { useGrading } from './gradingStore.ts'
 import { ItemTable } from './ItemTable.tsx'
 import { StudentDialog } from './StudentDialog.tsx'
 import { StudentTable } from './StudentTable.tsx'
 import { listStudents } from './studentList.ts'
+import {
+  collectStudentResults,
+  type GradedHandIn,
+  type GradesByFingerprint,
+  listUngradedHandIns,
+} from './studentResults.ts'
 
-export function ClassResults({ assignment }: { assignment: LectureDocument }) {
-  const { graded, unreadable, files, choices } = useGrading()
-  const [filteredItemId, setFilteredItemId] = useState<string>()
-  const [openStudent, setOpenStudent] = useState<StudentGrade>()
-  const { students, duplicates } = useMemo(() => resolveDuplicates(graded.students, choices), [graded, choices])
+interface ClassResultsProps {
+  assignment: LectureDocument
+  selection: HandInSelection
+  grades: GradesByFingerprint
+}
+
+export function ClassResults({ assignment, selection, grades }: ClassResultsProps) {
+  const choices = useGrading((state) => state.choices)
+  const [filter, setFilter] = useState<StudentFilter>()
+  const [openStudent, setOpenStudent] = useState<GradedHandIn>()
+  const { students, duplicates } = useMemo(
+    () => collectStudentResults(selection, grades, choices),
+    [selection, grades, choices],
+  )
   const items = useMemo(() => listAssignmentItems(assignment), [assignment])
   const summary = useMemo(() => summarizeClass(items, students), [items, students])
-  const rejected = [...unreadable, ...graded.rejected]
-  const undecidedCount = duplicates.filter(({ chosen }) => !chosen).length
-  const { start, finding } = describeClass(summary, files.length + unreadable.length)
+  const { handInsByStudent, rejected, replaced } = selection
+  const unchosenCount = duplicates.filter(({ chosen }) => !chosen).length
+  const undecidedCount = summary.items.flatMap(({ undecided }) => undecided).length
+  // A download must not lack the students whose files are still waiting.
+  const canDownload = students.length > 0 && listUngradedHandIns(selection, grades).length === 0
+  const { start, finding } = describeClass(summary, [...handInsByStudent.values()].flat().length + rejected.length)
   const sortById = () => listStudents(students, '', { by: 'id', isDescending: false })
   return (
     <HasFormulasContext value={assignment.formulas ?? false}>
@@ -35,7 +52,7 @@ export function ClassResults({ assignment }: { assignment: LectureDocument }) {
           {start}
           {finding && <mark>{finding}</mark>}.
         </p>
-        {students.length > 0 && (
+        {canDownload && (
           <div className={styles.toolbar}>
             <Button onClick={() => downloadFeedbackOfClass(assignment, sortById())}>Download all feedback</Button>
             <Button weight="solid" onClick={() => downloadGradebook(assignment, { students: sortById(), rejected })}>
@@ -45,17 +62,24 @@ export function ClassResults({ assignment }: { assignment: LectureDocument }) {
           </div>
         )}
       </div>
-      {undecidedCount > 0 && (
+      {unchosenCount > 0 && (
         <p className="error-text">
-          {formatCountWithSeparators(undecidedCount, 'student has', 'students have')} several files and no score yet.
+          {formatCountWithSeparators(unchosenCount, 'student has', 'students have')} several files and no score yet.
           Choose the file that counts below.
         </p>
       )}
-      {students.length > 0 && <ItemTable {...{ assignment, summary, filteredItemId }} onFilter={setFilteredItemId} />}
+      {undecidedCount > 0 && (
+        <p>
+          <b>{formatCountWithSeparators(undecidedCount, 'answer is', 'answers are')} undecided.</b> The scores include
+          no points for the parts that the grader could not interpret.
+        </p>
+      )}
+      {students.length > 0 && <ItemTable {...{ assignment, summary, filter }} onFilter={setFilter} />}
       <div className={styles.columns}>
         <div className={styles.aside}>
           <DuplicateFiles duplicates={duplicates} onOpen={setOpenStudent} />
           <RejectedFiles rejected={rejected} />
+          <ReplacedFiles replaced={replaced} />
           <HandInNotes students={students} onOpen={setOpenStudent} />
         </div>
         {students.length > 0 && (
@@ -63,8 +87,8 @@ export function ClassResults({ assignment }: { assignment: LectureDocument }) {
             assignment={assignment}
             items={summary.items}
             students={students}
-            filter={summary.items.find(({ item, mostCommonWrong }) => mostCommonWrong && item.id === filteredItemId)}
-            onClearFilter={() => setFilteredItemId(undefined)}
+            filter={applyStudentFilter(summary.items, filter)}
+            onClearFilter={() => setFilter(undefined)}
             onOpen={setOpenStudent}
           />
         )}

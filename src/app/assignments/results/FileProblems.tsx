@@ -1,11 +1,12 @@
 import { type ReactNode, useState } from 'react'
-import type { RejectedFile, StudentGrade } from '../../../assignments/grades.ts'
+import type { RejectedFile, ReplacedFile } from '../../../assignments/grades.ts'
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { appendToGroup } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import type { DuplicateHandIns } from './duplicateHandIns.ts'
 import styles from './GradingPage.module.css'
 import { chooseHandIn } from './gradingStore.ts'
+import type { DuplicateHandIns, GradedHandIn } from './studentResults.ts'
 
 const FIRST_ENTRY_COUNT = 5
 const MORE_ENTRY_COUNT = 100
@@ -51,7 +52,32 @@ export function RejectedFiles({ rejected }: { rejected: readonly RejectedFile[] 
   )
 }
 
-type OpenStudent = (student: StudentGrade) => void
+export function ReplacedFiles({ replaced }: { replaced: readonly ReplacedFile[] }) {
+  const renderFile = (label: string, file: string) => (
+    <p>
+      {label}: <bdi className={styles.code}>{file}</bdi>
+    </p>
+  )
+  return (
+    replaced.length > 0 && (
+      <section className={styles.problems} aria-label="Replaced files">
+        <h2>A later download replaced {formatCountWithSeparators(replaced.length, 'file')}</h2>
+        <LongList
+          entries={[...groupItemsBy(replaced, ({ submitter }) => submitter)]}
+          render={([submitter, files]) => (
+            <>
+              <bdi>{submitter}</bdi>
+              <LongList entries={files} render={({ file }) => renderFile('Before', file)} />
+              <LongList entries={files[0].replacedBy} render={(file) => renderFile('Now', file)} />
+            </>
+          )}
+        />
+      </section>
+    )
+  )
+}
+
+type OpenStudent = (student: GradedHandIn) => void
 
 export function DuplicateFiles({
   duplicates,
@@ -64,12 +90,13 @@ export function DuplicateFiles({
     duplicates.length > 0 && (
       <section className={styles.problems} aria-label="Students with several files">
         <h2>{formatCountWithSeparators(duplicates.length, 'student has', 'students have')} several files</h2>
-        <p>Choose the file that counts. Until then, the student is missing from the results and the downloads.</p>
+        <p>Choose the file that counts. The results and the downloads leave out a student without a chosen file.</p>
         <LongList
           entries={duplicates}
-          render={({ studentId, candidates, chosen }) => (
+          render={({ studentId, candidates, chosen, hasCopy }) => (
             <fieldset>
               <legend className={styles.code}>{candidates[0]?.id}</legend>
+              {hasCopy && <p>Different submitters handed in the same file.</p>}
               {candidates.map((candidate) => (
                 <div key={candidate.file} className={styles.candidate}>
                   <label>
@@ -78,7 +105,7 @@ export function DuplicateFiles({
                       name={`file of ${studentId}`}
                       checked={candidate === chosen}
                       onChange={() =>
-                        chooseHandIn(studentId, { file: candidate.file, candidateCount: candidates.length })
+                        chooseHandIn(studentId, { chosen: candidate.key, candidates: candidates.map(({ key }) => key) })
                       }
                     />
                     <bdi>{candidate.file}</bdi>
@@ -101,7 +128,7 @@ export function DuplicateFiles({
   )
 }
 
-export function HandInNotes({ students, onOpen }: { students: readonly StudentGrade[]; onOpen: OpenStudent }) {
+export function HandInNotes({ students, onOpen }: { students: readonly GradedHandIn[]; onOpen: OpenStudent }) {
   const noted = students.filter(({ notes }) => notes?.length)
   return (
     noted.length > 0 && (

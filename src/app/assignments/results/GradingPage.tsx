@@ -1,34 +1,56 @@
-import { useEffect, useRef } from 'react'
+import { useEffect, useMemo, useRef } from 'react'
+import { selectHandIns } from '../../../assignments/selectHandIns.ts'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { chooseLocalFile } from '../../lecture/editor/draftCommands.ts'
+import { announceDraftChange } from '../../lecture/editor/draftList.ts'
 import overlay from '../../routing/FileDropZone.module.css'
 import { navigateToPath } from '../../routing/openPath.ts'
 import guide from '../../topic/GuidePage.module.css'
+import { listCurrentAssignments } from '../teacher/currentAssignments.tsx'
+import { useCurrentAssignment } from '../teacher/useCurrentAssignment.ts'
+import { AssignmentInUse } from './AssignmentInUse.tsx'
 import { ClassResults } from './ClassResults.tsx'
-import { chooseAssignmentFile, chooseKnownAssignment, restoreAssignment } from './chooseAssignment.ts'
+import { chooseAssignmentFile, chooseAssignmentOfUrl } from './chooseAssignment.ts'
 import { toChosenFile } from './droppedFiles.ts'
 import { RejectedFiles } from './FileProblems.tsx'
 import styles from './GradingPage.module.css'
-import { addFiles, gradeAfter } from './gradeFiles.ts'
-import { cancelGradingJob, listUngradedFiles, removeAllFiles, useGrading, useGradingJob } from './gradingStore.ts'
-import { listKnownAssignments } from './knownAssignments.ts'
+import { addFiles, gradeWithVersion, queueJob } from './gradeFiles.ts'
+import {
+  cancelGradingJob,
+  getGradesOfVersion,
+  removeAllFiles,
+  selectAssignment,
+  useGrading,
+  useGradingJob,
+} from './gradingStore.ts'
+import { listUngradedHandIns } from './studentResults.ts'
 import { useDroppedFiles } from './useDroppedFiles.ts'
 
-/** Grades a class's hand-ins in the browser. `rest` may name a built-in assignment, such as `/assignment-chord`. */
+/** Grades a class's hand-ins in the browser. `rest` may name an assignment, such as `/assignment-chord`. */
 export function GradingPage({ rest }: { rest: string }) {
-  const { chosen, files, unreadable, graded } = useGrading()
+  const state = useGrading()
+  const { assignmentId, note, files } = state
+  const current = useCurrentAssignment(assignmentId ?? '')
+  const assignment = current?.assignment
+  const grades = getGradesOfVersion(state, assignment)
+  const selection = useMemo(() => selectHandIns(files, assignment?.id), [files, assignment])
+  const ungradedCount = listUngradedHandIns(selection, grades).length
   const isDragging = useDroppedFiles(addFiles)
   useEffect(() => {
-    gradeAfter(async () => {
-      await restoreAssignment(rest.slice(1))
-      // Otherwise the Back button would return to this assignment after the teacher has chosen another.
-      if (rest !== '') navigateToPath('/grade', { addsHistoryEntry: false })
-    })
+    if (rest === '') return
+    chooseAssignmentOfUrl(rest.slice(1))
+    // Otherwise the Back button would return to this assignment after the teacher has chosen another.
+    navigateToPath('/grade', { addsHistoryEntry: false })
   }, [rest])
-  const hasFiles = files.length + unreadable.length > 0
-  const hasResults = graded.students.length + graded.rejected.length > 0
+  useEffect(() => {
+    if (assignment && files.length > 0) gradeWithVersion(assignment)
+  }, [assignment, files])
+  const hasFiles = files.length > 0
+  const hasResults = hasFiles && (grades.size > 0 || ungradedCount === 0)
   return (
     <main className={guide.page} tabIndex={-1} data-ready="true" data-guide="grade">
       <div className={styles.page}>
@@ -39,9 +61,13 @@ export function GradingPage({ rest }: { rest: string }) {
           <FileButton label="Add a folder" isFolder />
           {hasFiles && <Button onClick={removeAllFiles}>Remove all files</Button>}
         </div>
-        {chosen?.note && <small role="status">{chosen.note}</small>}
-        <GradingProgress />
-        {hasResults && chosen ? <ClassResults assignment={chosen.lecture} /> : <RejectedFiles rejected={unreadable} />}
+        {assignment && <AssignmentInUse assignment={assignment} note={note} />}
+        {current && <GradingProgress assignment={assignment} ungradedCount={ungradedCount} />}
+        {hasResults && assignment ? (
+          <ClassResults {...{ assignment, selection, grades }} />
+        ) : (
+          <RejectedFiles rejected={selection.rejected} />
+        )}
         {!hasFiles && (
           <div className={styles.dropArea}>
             <p>Drop the hand-ins here</p>
@@ -61,31 +87,28 @@ export function GradingPage({ rest }: { rest: string }) {
   )
 }
 
-function changeAssignment(choose: () => Promise<void>): void {
-  cancelGradingJob()
-  gradeAfter(choose)
-}
-
 function AssignmentChooser() {
-  const chosen = useGrading((state) => state.chosen)
-  const known = listKnownAssignments()
-  const selected = known.find(({ key }) => key === chosen?.key)
-  const options = Object.fromEntries(known.map(({ key, label }) => [key, label]))
+  const assignmentId = useGrading((state) => state.assignmentId)
+  const known = listCurrentAssignments()
+  const selected = findById(known, assignmentId)
+  const options = Object.fromEntries(
+    known.map(({ id, title, isBuiltIn }) => [id, isBuiltIn ? `${title} (built in)` : title]),
+  )
   return (
     <>
       <LabeledSelect
         label="Assignment"
-        options={selected ? options : { '': chosen?.lecture.title ?? 'Find it from the hand-ins', ...options }}
-        value={selected?.key ?? ''}
-        onChange={(value) => {
-          const assignment = known.find(({ key }) => key === value)
-          if (assignment) changeAssignment(() => chooseKnownAssignment(assignment))
-        }}
+        options={selected ? options : { '': 'Find it from the hand-ins', ...options }}
+        value={selected?.id ?? ''}
+        onChange={(id) => selectAssignment(id)}
       />
       <Button
         weight="quiet"
         onClick={() =>
-          chooseLocalFile('.json,application/json', (file) => changeAssignment(() => chooseAssignmentFile(file)))
+          chooseLocalFile('.json,application/json', (file) => {
+            cancelGradingJob()
+            queueJob(() => chooseAssignmentFile(file))
+          })
         }
       >
         Open an assignment file…
@@ -117,23 +140,36 @@ function FileButton({ label, isFolder = false, weight }: { label: string; isFold
   )
 }
 
+interface GradingProgressProps {
+  assignment: LectureDocument | undefined
+  ungradedCount: number
+}
+
 /** Shows the running job, or else why some files are not graded yet. */
-function GradingProgress() {
-  const { controller, progress: job } = useGradingJob()
-  const state = useGrading()
-  const ungradedCount = controller ? 0 : listUngradedFiles(state).length
-  if (!job && ungradedCount === 0) return null
-  const ungraded = `${formatCountWithSeparators(ungradedCount, 'file is', 'files are')} not graded yet.`
+function GradingProgress({ assignment, ungradedCount }: GradingProgressProps) {
+  const { controller, progress } = useGradingJob()
+  const assignmentId = useGrading((state) => state.assignmentId)
+  if (progress)
+    return (
+      <div className={styles.toolbar}>
+        <p role="status">{progress.label}</p>
+        <progress value={progress.share} aria-label="Grading progress" />
+        {progress.done && <span>{progress.done} done</span>}
+        <Button onClick={cancelGradingJob}>Cancel</Button>
+      </div>
+    )
+  if (controller || ungradedCount === 0) return null
+  const isKnown = findById(listCurrentAssignments(), assignmentId) !== undefined
   const advice =
-    'The assignment was not found in this browser. Open the teacher’s file, or choose the assignment from the list.'
+    ' The assignment was not found in this browser. Open the teacher’s file, or choose the assignment from the list.'
+  // Reading the assignment again repeats a question that the teacher has canceled, such as that for the password.
+  const grade = assignment ? () => gradeWithVersion(assignment) : announceDraftChange
   return (
     <div className={styles.toolbar}>
-      <p role="status">{job?.label ?? (state.chosen ? ungraded : `${ungraded} ${advice}`)}</p>
-      {job && <progress value={job.share} aria-label="Grading progress" />}
-      {job?.done && <span>{job.done} done</span>}
-      {(job || state.chosen) && (
-        <Button onClick={job ? cancelGradingJob : () => gradeAfter()}>{job ? 'Cancel' : 'Grade these files'}</Button>
-      )}
+      <p role="status">
+        {formatCountWithSeparators(ungradedCount, 'file is', 'files are')} not graded yet.{!isKnown && advice}
+      </p>
+      {isKnown && <Button onClick={grade}>Grade these files</Button>}
     </div>
   )
 }

@@ -1,12 +1,12 @@
-import { useCallback } from 'react'
+import { useCallback, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
 import { PlainHeadline } from '../../../ui/formula/PlainHeadline.tsx'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { Table } from '../../../ui/table/Table.tsx'
-import { openLectureAt } from '../../lecture/presentLecture.ts'
-import { type ClassSummary, formatShare, type ItemSummary } from './classSummary.ts'
+import { type ClassSummary, formatShare, type ItemSummary, type StudentFilter } from './classSummary.ts'
 import styles from './GradingPage.module.css'
+import { ItemDialog } from './ItemDialog.tsx'
 import { describeSolution } from './itemLinks.ts'
 import { NewTabLink, ReplayLink } from './ReplayLink.tsx'
 import { useAsyncValue } from './useAsyncValue.ts'
@@ -14,9 +14,8 @@ import { useAsyncValue } from './useAsyncValue.ts'
 interface ItemTableProps {
   assignment: LectureDocument
   summary: ClassSummary
-  /** The ID of the item whose most common wrong answer filters the students. */
-  filteredItemId: string | undefined
-  onFilter(itemId: string | undefined): void
+  filter: StudentFilter | undefined
+  onFilter(filter: StudentFilter | undefined): void
 }
 
 /** Shows how the class did on each item, and which wrong answer is worth teaching again. */
@@ -24,28 +23,53 @@ export function ItemTable(props: ItemTableProps) {
   const { items, studentCount } = props.summary
   const correct = `Correct, of ${formatCountWithSeparators(studentCount, 'student')}`
   const links = { title: <span className="visually-hidden">Links</span> }
+  const [openItemId, setOpenItemId] = useState<string>()
+  const open = items.find(({ item }) => item.id === openItemId)
   return (
-    <Table
-      className={styles.items}
-      caption="Results by item"
-      visuallyHidden="caption"
-      titles={['Item', correct, 'Correct answer', 'Most common wrong answer', links]}
-    >
-      {items.map((row) => (
-        <ItemRow key={row.item.id} row={row} {...props} />
-      ))}
-    </Table>
+    <>
+      <Table
+        className={styles.items}
+        caption="Results by item"
+        visuallyHidden="caption"
+        titles={['Item', correct, 'Correct answer', 'Most common wrong answer', links]}
+      >
+        {items.map((row) => (
+          <ItemRow key={row.item.id} row={row} onOpen={() => setOpenItemId(row.item.id)} {...props} />
+        ))}
+      </Table>
+      {open && (
+        <ItemDialog
+          assignment={props.assignment}
+          item={open.item}
+          number={open.number}
+          onClose={() => setOpenItemId(undefined)}
+        />
+      )}
+    </>
   )
 }
 
-function ItemRow({ row, assignment, summary, filteredItemId, onFilter }: ItemTableProps & { row: ItemSummary }) {
-  const { item, number, correctCount, unansweredCount, mostCommonWrong: wrong } = row
+function ItemRow({
+  row,
+  assignment,
+  summary,
+  filter,
+  onFilter,
+  onOpen,
+}: ItemTableProps & { row: ItemSummary; onOpen(): void }) {
+  const { item, number, correctCount, unansweredCount, undecided, otherNumbersCount, mostCommonWrong: wrong } = row
   const { studentCount } = summary
   const solution = useAsyncValue(useCallback(() => describeSolution(assignment, item), [assignment, item]))
-  const example = item.kind === 'question' ? undefined : wrong?.students[0]
-  const wrongChoice = item.keyStep.choices?.find(({ text }) => text === wrong?.answer)
-  const isFiltered = filteredItemId === item.id
-  const hasWrongAnswers = correctCount + unansweredCount < studentCount
+  const example = wrong?.students[0]
+  const openLabel = { question: 'Show question', task: 'Show solution', problem: undefined }[item.kind]
+  const wrongChoice =
+    item.kind === 'question' ? item.keyStep.choices.find(({ text }) => text === wrong?.answer) : undefined
+  const createFilterProps = (kind: StudentFilter['kind']) => {
+    const isPressed = filter?.itemId === item.id && filter.kind === kind
+    const onClick = () => onFilter(isPressed ? undefined : { itemId: item.id, kind })
+    return { 'aria-pressed': isPressed, title: 'List only these students', onClick }
+  }
+  const hasWrongAnswers = correctCount + unansweredCount + undecided.length < studentCount
   return (
     <tr data-item={item.id} data-hardest={row === summary.hardest || undefined}>
       <th scope="row">
@@ -63,20 +87,22 @@ function ItemRow({ row, assignment, summary, filteredItemId, onFilter }: ItemTab
           </span>
         </span>
         {unansweredCount > 0 && <small>{formatWithSeparators(unansweredCount)} without an answer</small>}
+        {undecided.length > 0 && (
+          <button type="button" className={styles.undecided} {...createFilterProps('undecided')}>
+            {formatWithSeparators(undecided.length)} undecided
+          </button>
+        )}
       </td>
       <td data-label="Correct answer: ">
         <TextWithFormulas text={solution?.answer} />
+        {otherNumbersCount > 0 && (
+          <small>{formatCountWithSeparators(otherNumbersCount, 'student')} had other numbers</small>
+        )}
       </td>
       <td data-label="Most common wrong answer: ">
         {wrong ? (
           <>
-            <button
-              type="button"
-              className={styles.wrongAnswer}
-              aria-pressed={isFiltered}
-              title="List only these students"
-              onClick={() => onFilter(isFiltered ? undefined : item.id)}
-            >
+            <button type="button" className={styles.wrongAnswer} {...createFilterProps('wrong')}>
               <b>
                 <TextWithFormulas text={wrong.answer ?? 'This mistake'} />
               </b>{' '}
@@ -92,10 +118,9 @@ function ItemRow({ row, assignment, summary, filteredItemId, onFilter }: ItemTab
         )}
       </td>
       <td className={styles.links}>
-        {item.kind === 'question' && (
-          // A new tab would need a URL that holds the whole assignment, with its answers.
-          <button type="button" className={styles.link} onClick={() => openLectureAt(assignment, item.screen)}>
-            Show question
+        {openLabel && solution && (
+          <button type="button" className={styles.link} onClick={onOpen}>
+            {openLabel}
           </button>
         )}
         {solution?.path && (

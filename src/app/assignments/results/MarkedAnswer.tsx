@@ -11,14 +11,20 @@ interface MarkedAnswerProps {
   isBrief?: boolean
 }
 
-/** A student's answer with ✓ or ✕. */
+function chooseMark(grade: ItemGrade | undefined): [mark: string, verdict: string] {
+  if (grade?.undecided) return ['?', 'Undecided']
+  if (grade && hasFullPoints(grade)) return ['✓', 'Correct']
+  return grade?.score ? ['◐', 'Partly correct'] : ['✕', 'Wrong']
+}
+
+/** A student's answer with ✓, ✕, or ? if it is undecided. */
 export function MarkedAnswer({ grade, hasAnswer = true, isBrief = false }: MarkedAnswerProps) {
-  const isCorrect = grade !== undefined && hasFullPoints(grade)
-  const [mark, verdict] = isCorrect ? ['✓', 'Correct'] : grade?.score ? ['◐', 'Partly correct'] : ['✕', 'Wrong']
+  const [mark, verdict] = chooseMark(grade)
+  const isCorrect = verdict === 'Correct'
   return (
     <span
       className={isBrief ? styles.briefAnswer : undefined}
-      data-correct={isCorrect}
+      data-correct={grade?.undecided ? 'undecided' : isCorrect}
       title={isBrief ? grade?.reason : undefined}
     >
       <span role="img" aria-label={verdict}>
@@ -26,7 +32,7 @@ export function MarkedAnswer({ grade, hasAnswer = true, isBrief = false }: Marke
       </span>{' '}
       {hasAnswer && !(isBrief && isCorrect) && (
         <bdi>
-          <TextWithFormulas text={grade?.answer ?? 'No answer'} />
+          <TextWithFormulas text={grade?.answer ?? (grade?.undecided ? 'Unreadable answer' : 'No answer')} />
         </bdi>
       )}
     </span>

@@ -1,10 +1,9 @@
 import { useCallback } from 'react'
-import type { StudentGrade } from '../../../assignments/grades.ts'
 import type { AssignmentItem } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import styles from './GradingPage.module.css'
-import { useGrading } from './gradingStore.ts'
 import { findReplayPath } from './itemLinks.ts'
+import type { GradedHandIn } from './studentResults.ts'
 import { useAsyncValue } from './useAsyncValue.ts'
 
 /** A link into the app that leaves the results open. `context` tells screen readers which row it belongs to. */
@@ -27,20 +26,21 @@ interface ReplayLinkProps {
   assignment: LectureDocument
   item: AssignmentItem
   number: number
-  student: StudentGrade
+  student: GradedHandIn
   isExample?: boolean
 }
 
 /** Opens the run of a student's attempt or problem. An answer that the grader refused has no run, and so no link. */
 export function ReplayLink({ assignment, item, number, student, isExample }: ReplayLinkProps) {
-  const handIn = useGrading(({ graded }) => graded.handIns.get(student.file))
-  const path = useAsyncValue(
-    useCallback(async () => handIn && findReplayPath(assignment, item, handIn), [assignment, item, handIn]),
-  )
+  const { handIn } = student
+  const path = useAsyncValue(useCallback(() => findReplayPath(assignment, item, handIn), [assignment, item, handIn]))
+  const replayLabel = isExample ? 'Replay example' : 'Replay run'
+  const label = { question: undefined, task: replayLabel, problem: 'Show worked run' }[item.kind]
   return (
-    path && (
+    path &&
+    label && (
       <NewTabLink path={path} context={`item ${number} of ${student.id}`}>
-        {item.kind === 'problem' ? 'Show worked run' : isExample ? 'Replay example' : 'Replay run'}
+        {label}
       </NewTabLink>
     )
   )

@@ -1,7 +1,7 @@
-import type { StudentGrade } from '../../../assignments/grades.ts'
-import { getSeedOfProblem } from '../../../assignments/items.ts'
+import { findSeedOfAnswer } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { findById } from '../../../engine/text/collections.ts'
+import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
@@ -11,11 +11,13 @@ import { downloadFeedback } from './downloads.ts'
 import styles from './GradingPage.module.css'
 import { MarkedAnswer } from './MarkedAnswer.tsx'
 import { NewTabLink, ReplayLink } from './ReplayLink.tsx'
+import type { GradedHandIn } from './studentResults.ts'
+import { UndecidedBadge } from './UndecidedBadge.tsx'
 
 interface StudentDialogProps {
   assignment: LectureDocument
   items: readonly ItemSummary[]
-  student: StudentGrade
+  student: GradedHandIn
   onClose(): void
 }
 
@@ -26,10 +28,15 @@ export function StudentDialog({ assignment, items, student, onClose }: StudentDi
       <div className={styles.handIn}>
         <div className={styles.toolbar}>
           <p>
-            Score: <b>{student.score}</b> of {student.max}
+            Score: <b>{student.score}</b> of {student.max} <UndecidedBadge student={student} />
             <small>
               <bdi>{student.file}</bdi>
             </small>
+            {student.copies?.map((file) => (
+              <small key={file}>
+                Identical: <bdi>{file}</bdi>
+              </small>
+            ))}
           </p>
           <Button onClick={() => downloadFeedback(assignment, student)}>Download feedback</Button>
         </div>
@@ -39,6 +46,7 @@ export function StudentDialog({ assignment, items, student, onClose }: StudentDi
         <ol>
           {items.map(({ item, number }) => {
             const grade = findById(student.items, item.id)
+            const answer = getOwnPropertyValue(student.handIn.answers, item.id)
             const { practice, title } = item.stop
             return (
               <li key={item.id} data-item={item.id}>
@@ -46,6 +54,7 @@ export function StudentDialog({ assignment, items, student, onClose }: StudentDi
                   <h3>
                     {number}. {title}
                   </h3>
+                  {grade?.undecided && <span className={styles.undecided}>Undecided</span>}
                   {grade?.score} of {item.points}
                 </div>
                 <MarkedAnswer grade={grade} />
@@ -54,7 +63,7 @@ export function StudentDialog({ assignment, items, student, onClose }: StudentDi
                 </p>
                 {item.kind === 'problem' && practice && (
                   <NewTabLink
-                    path={formatProblemPath(practice, getSeedOfProblem(assignment.id, item, student.id))}
+                    path={formatProblemPath(practice, findSeedOfAnswer(assignment.id, item, student.id, answer))}
                     context={`item ${number}`}
                   >
                     Show problem

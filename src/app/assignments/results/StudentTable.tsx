@@ -1,15 +1,16 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
-import type { StudentGrade } from '../../../assignments/grades.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Table } from '../../../ui/table/Table.tsx'
-import type { ItemSummary } from './classSummary.ts'
+import type { applyStudentFilter, ItemSummary } from './classSummary.ts'
 import styles from './GradingPage.module.css'
 import { MarkedAnswer } from './MarkedAnswer.tsx'
 import { ReplayLink } from './ReplayLink.tsx'
 import { listStudents, type StudentOrder } from './studentList.ts'
+import type { GradedHandIn } from './studentResults.ts'
+import { UndecidedBadge } from './UndecidedBadge.tsx'
 
 const STUDENTS_PER_PAGE = 25
 /** With more items, a cell has space only for ✓ or ✕. */
@@ -20,18 +21,17 @@ const COLUMN_WIDTHS_px = { idAndScore: 200, question: 110, problem: 110, task: 1
 interface StudentTableProps {
   assignment: LectureDocument
   items: readonly ItemSummary[]
-  students: readonly StudentGrade[]
-  /** The item whose most common wrong answer selects the students. */
-  filter: ItemSummary | undefined
+  students: readonly GradedHandIn[]
+  filter: ReturnType<typeof applyStudentFilter>
   onClearFilter(): void
-  onOpen(student: StudentGrade): void
+  onOpen(student: GradedHandIn): void
 }
 
 export function StudentTable({ assignment, items, students, filter, onClearFilter, onOpen }: StudentTableProps) {
   const headingId = useId()
   const [query, setQuery] = useState('')
   const [order, setOrder] = useState<StudentOrder>({ by: 'id', isDescending: false })
-  const selected = filter?.mostCommonWrong?.students ?? students
+  const selected = filter?.students ?? students
   const listed = useMemo(() => listStudents(selected, query, order), [selected, query, order])
   // Any change of the list returns to its first page.
   const [position, setPosition] = useState({ listed, page: 0 })
@@ -45,10 +45,10 @@ export function StudentTable({ assignment, items, students, filter, onClearFilte
   )
   // The button that sets the filter may be a whole screen above the list.
   const heading = useRef<HTMLHeadingElement>(null)
-  const filteredNumber = filter?.number
+  const filterDescription = filter?.description
   useEffect(() => {
-    if (filteredNumber !== undefined) heading.current?.focus()
-  }, [filteredNumber])
+    if (filterDescription !== undefined) heading.current?.focus()
+  }, [filterDescription])
   const clearFilter = () => {
     heading.current?.focus()
     onClearFilter()
@@ -69,7 +69,7 @@ export function StudentTable({ assignment, items, students, filter, onClearFilte
       <div className={styles.toolbar}>
         <h2 ref={heading} tabIndex={-1} id={headingId} aria-live="polite">
           {formatCountWithSeparators(listed.length, 'student')}
-          {filter && ` with the most common wrong answer to item ${filter.number}`}
+          {filter && ` ${filter.description}`}
         </h2>
         {filter && <Button onClick={clearFilter}>Show all students</Button>}
         <input
@@ -101,7 +101,7 @@ export function StudentTable({ assignment, items, students, filter, onClearFilte
                 </button>
               </th>
               <td>
-                <b>{student.score}</b> of {student.max}
+                <b>{student.score}</b> of {student.max} <UndecidedBadge student={student} />
               </td>
               {items.map(({ item, number }) => (
                 <td key={item.id} className="wide-screen-only">

@@ -1,14 +1,17 @@
-import type { ItemGrade, StudentGrade } from '../../../assignments/grades.ts'
-import { type AssignmentItem, hasPersonalNumbers } from '../../../assignments/items.ts'
+import type { ItemGrade } from '../../../assignments/grades.ts'
+import { type AssignmentItem, getSeedOfProblem, hasPersonalNumbers } from '../../../assignments/items.ts'
 import { appendToGroup, findById } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
+import { getOwnPropertyValue } from '../../../protocols/collections.ts'
+import type { GradedHandIn } from './studentResults.ts'
 
 /** The students who gave the same wrong answer or made the same known mistake. */
 interface WrongAnswerGroup {
   /** Absent if the students' answers differ, as they do with personal numbers. */
   readonly answer: string | undefined
   readonly mistake: string | undefined
-  readonly students: readonly StudentGrade[]
+  readonly students: readonly GradedHandIn[]
   /** Whether another wrong answer is equally common. */
   readonly isTied: boolean
 }
@@ -20,7 +23,17 @@ export interface ItemSummary {
   /** The number of students with full points. */
   readonly correctCount: number
   readonly unansweredCount: number
+  /** The students whose answer the grader could not interpret. */
+  readonly undecided: readonly GradedHandIn[]
+  /** The number of students whose problem had other numbers than it has now. */
+  readonly otherNumbersCount: number
   readonly mostCommonWrong: WrongAnswerGroup | undefined
+}
+
+/** Selects the students with the most common wrong answer to an item, or those with an undecided answer to it. */
+export interface StudentFilter {
+  readonly itemId: string
+  readonly kind: 'wrong' | 'undecided'
 }
 
 export interface ClassSummary {
@@ -28,17 +41,18 @@ export interface ClassSummary {
   readonly meanScore: number
   readonly maxScore: number
   readonly items: readonly ItemSummary[]
-  /** Absent unless one item has fewer correct answers than every other item. */
+  /** Absent unless one item has fewer correct answers than every other item, even if its undecided answers are correct. */
   readonly hardest: ItemSummary | undefined
 }
 
 export const hasFullPoints = ({ score, max, correct }: ItemGrade): boolean =>
   max === 0 ? correct === true : score >= max
 
-export function summarizeClass(items: readonly AssignmentItem[], students: readonly StudentGrade[]): ClassSummary {
+export function summarizeClass(items: readonly AssignmentItem[], students: readonly GradedHandIn[]): ClassSummary {
   const summaries = items.map((item, index) => summarizeItem(item, index + 1, students))
   const [lowest, next] = summaries.toSorted((a, b) => a.correctCount - b.correctCount)
-  const hasHardest = students.length > 1 && lowest && next && lowest.correctCount < next.correctCount
+  const hasHardest =
+    students.length > 1 && lowest && next && lowest.correctCount + lowest.undecided.length < next.correctCount
   return {
     studentCount: students.length,
     meanScore: students.reduce((sum, { score }) => sum + score, 0) / Math.max(1, students.length),
@@ -48,28 +62,51 @@ export function summarizeClass(items: readonly AssignmentItem[], students: reado
   }
 }
 
-function summarizeItem(item: AssignmentItem, number: number, students: readonly StudentGrade[]): ItemSummary {
-  // With personal numbers, two equal answers are a coincidence.
-  const areAnswersComparable = !hasPersonalNumbers(item)
-  const groups = new Map<string, { student: StudentGrade; grade: ItemGrade }[]>()
+/** Whether a student answered a problem before it got the numbers that now apply to everyone. */
+function hadOtherNumbers(item: AssignmentItem, { handIn }: GradedHandIn): boolean {
+  if (item.kind !== 'problem' || hasPersonalNumbers(item)) return false
+  const { seed } = fieldsOf(getOwnPropertyValue(handIn.answers, item.id))
+  return seed !== undefined && seed !== getSeedOfProblem(handIn.assignment, item, handIn.student)
+}
+
+function summarizeItem(item: AssignmentItem, number: number, students: readonly GradedHandIn[]): ItemSummary {
+  // With different numbers, two equal answers are a coincidence.
+  const isComparable = (student: GradedHandIn) => !hasPersonalNumbers(item) && !hadOtherNumbers(item, student)
+  const groups = new Map<string, { student: GradedHandIn; grade: ItemGrade }[]>()
+  const undecided: GradedHandIn[] = []
   let [correctCount, unansweredCount] = [0, 0]
   for (const student of students) {
     const grade = findById(student.items, item.id)
-    if (grade?.answer === undefined) unansweredCount++
+    if (grade?.undecided) undecided.push(student)
+    else if (grade?.answer === undefined) unansweredCount++
     else if (hasFullPoints(grade)) correctCount++
     else if (grade.mistake !== undefined) appendToGroup(groups, `mistake ${grade.mistake}`, { student, grade })
-    else if (areAnswersComparable) appendToGroup(groups, `answer ${grade.answer}`, { student, grade })
+    else if (isComparable(student)) appendToGroup(groups, `answer ${grade.answer}`, { student, grade })
   }
   const [largest = [], next = []] = [...groups.values()].sort((a, b) => b.length - a.length)
   const first = largest[0]?.grade
-  const hasOneAnswer = areAnswersComparable && largest.every(({ grade }) => grade.answer === first?.answer)
+  const hasOneAnswer = largest.every(({ student, grade }) => isComparable(student) && grade.answer === first?.answer)
   const mostCommonWrong = first && {
     answer: hasOneAnswer ? first.answer : undefined,
     mistake: first.mistake,
     students: largest.map(({ student }) => student),
     isTied: next.length === largest.length,
   }
-  return { item, number, correctCount, unansweredCount, mostCommonWrong }
+  const otherNumbersCount = students.filter((student) => hadOtherNumbers(item, student)).length
+  return { item, number, correctCount, unansweredCount, undecided, otherNumbersCount, mostCommonWrong }
+}
+
+/** Returns the students that a filter selects, and the words that follow "3 students". Undefined if there are none. */
+export function applyStudentFilter(
+  items: readonly ItemSummary[],
+  filter: StudentFilter | undefined,
+): { students: readonly GradedHandIn[]; description: string } | undefined {
+  const row = items.find(({ item }) => item.id === filter?.itemId)
+  const [students, answer] =
+    filter?.kind === 'undecided'
+      ? [row?.undecided, 'an undecided answer']
+      : [row?.mostCommonWrong?.students, 'the most common wrong answer']
+  return row && students?.length ? { students, description: `with ${answer} to item ${row.number}` } : undefined
 }
 
 /** Formats a share as a whole percentage. Only "all" is 100%, and only "none" is 0%. */

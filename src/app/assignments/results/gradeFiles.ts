@@ -1,5 +1,8 @@
-import type { HandInFile, RejectedFile } from '../../../assignments/grades.ts'
+import type { HandInFile, ItemGrade, RejectedFile } from '../../../assignments/grades.ts'
 import { listAssignmentItems } from '../../../assignments/items.ts'
+import { selectHandIns } from '../../../assignments/selectHandIns.ts'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import type { ItemKind } from '../../../engine/lecture/lectureKeyStep.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
@@ -8,24 +11,27 @@ import { runWorkerTask, type WebWorkerTask } from '../../../store/worker/runWork
 import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
 import { chooseAssignmentOfFiles } from './chooseAssignment.ts'
 import type { ChosenFile } from './droppedFiles.ts'
-import { listUngradedFiles, useGrading, useGradingJob } from './gradingStore.ts'
+import { cancelGradingJob, getGradesOfVersion, useGrading, useGradingJob } from './gradingStore.ts'
 import type { gradeInWorker } from './gradingWorker.ts'
-import { withReceivedFiles } from './receivedFiles.ts'
+import { listUngradedHandIns } from './studentResults.ts'
 import type { unpackInWorker } from './unpackWorker.ts'
 
 /** A Moodle download can be large, because students also upload reports. */
 const MAX_FILE_BYTES = 1e9
 
-let lastJob = Promise.resolve()
+const GRADER_RUNS_SCENARIO: Record<ItemKind, boolean> = { question: false, task: true, problem: false }
 
-/** Runs `prepare`, and then grades the files that have no result yet. Jobs run one after another. */
-export function gradeAfter(prepare?: (signal: AbortSignal) => Promise<void>): void {
+let lastJob = Promise.resolve()
+let arrivalCount = 0
+let latestVersion: LectureDocument | undefined
+
+/** Jobs run one after another, and the teacher can cancel the running job. */
+export function queueJob(run: (signal: AbortSignal) => Promise<void>): void {
   lastJob = lastJob.then(async () => {
     const controller = new AbortController()
     useGradingJob.setState({ controller })
     try {
-      await prepare?.(controller.signal)
-      await gradeUngradedFiles(controller.signal)
+      await run(controller.signal)
     } catch (error) {
       if (!controller.signal.aborted)
         showErrorNotice('Could not grade the hand-ins', [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES)
@@ -35,20 +41,17 @@ export function gradeAfter(prepare?: (signal: AbortSignal) => Promise<void>): vo
 }
 
 export function addFiles(chosenFiles: readonly ChosenFile[]): void {
-  gradeAfter(async (signal) => {
+  queueJob(async (signal) => {
     useGradingJob.setState({ progress: { label: 'Reading the files…' } })
-    const files: HandInFile[] = []
-    const unreadable: RejectedFile[] = []
+    const files: (HandInFile | RejectedFile)[] = []
     for (const chosenFile of chosenFiles) {
       signal.throwIfAborted()
-      const file = await readFile(chosenFile)
-      if ('reason' in file) unreadable.push(file)
-      else files.push(file)
+      files.push(await readFile(chosenFile))
     }
     const createWorker = () => new Worker(new URL('./unpackWorker.ts', import.meta.url), { type: 'module' })
-    const unpacked = await runInWorker<typeof unpackInWorker>(createWorker, files, signal)
-    useGrading.setState((state) => withReceivedFiles(state, [...unreadable, ...unpacked]))
-    await chooseAssignmentOfFiles()
+    const received = await runInWorker<typeof unpackInWorker>(createWorker, { files, arrival: arrivalCount++ }, signal)
+    useGrading.setState((state) => ({ files: [...state.files, ...received] }))
+    await chooseAssignmentOfFiles(received)
   })
 }
 
@@ -57,16 +60,28 @@ async function readFile({ name, open }: ChosenFile): Promise<HandInFile | Reject
     const file = await open()
     if (file.size > MAX_FILE_BYTES)
       return { file: name, reason: `This file is larger than ${MAX_FILE_BYTES / 1e9} GB.` }
-    return { name, content: new Uint8Array(await file.arrayBuffer()) }
+    const folder = /^[^/]*\//.exec(name)?.[0]
+    return { name, content: new Uint8Array(await file.arrayBuffer()), ...(folder && { folder }) }
   } catch {
     return { file: name, reason: 'The browser could not read this file. It may have been moved.' }
   }
 }
 
-async function gradeUngradedFiles(signal: AbortSignal): Promise<void> {
-  const assignment = useGrading.getState().chosen?.lecture
-  const files = listUngradedFiles(useGrading.getState())
-  if (!assignment || files.length === 0) return
+/** Grades the hand-ins that have no grades from this version of the assignment, and stops the work on another version. */
+export function gradeWithVersion(assignment: LectureDocument): void {
+  latestVersion = assignment
+  if ((useGradingJob.getState().version ?? assignment) !== assignment) cancelGradingJob()
+  queueJob(async (signal) => {
+    if (latestVersion === assignment) await gradeUngradedFiles(assignment, signal)
+  })
+}
+
+async function gradeUngradedFiles(assignment: LectureDocument, signal: AbortSignal): Promise<void> {
+  const state = useGrading.getState()
+  const grades = getGradesOfVersion(state, assignment)
+  const files = listUngradedHandIns(selectHandIns(state.files, assignment.id), grades)
+  if (files.length === 0) return
+  useGradingJob.setState({ version: assignment })
   const label = `Grading ${formatCountWithSeparators(files.length, 'file')}…`
   const showProgress = (done: number) =>
     useGradingJob.setState({ progress: { label, share: done / files.length, done: formatWithSeparators(done) } })
@@ -74,18 +89,13 @@ async function gradeUngradedFiles(signal: AbortSignal): Promise<void> {
   // Only the page knows the URL against which the scenarios and their files are fetched.
   const scenarios = new Map<string | Scenario, Scenario>()
   for (const { kind, stop } of listAssignmentItems(assignment))
-    if (kind === 'task' && stop.scenario) scenarios.set(stop.scenario, await loadScenarioOfLectureStop(stop.scenario))
+    if (GRADER_RUNS_SCENARIO[kind] && stop.scenario)
+      scenarios.set(stop.scenario, await loadScenarioOfLectureStop(stop.scenario))
   const createWorker = () => new Worker(new URL('./gradingWorker.ts', import.meta.url), { type: 'module' })
-  const request = { assignment, files, scenarios }
+  const request = { assignment, handIns: files.map(({ handIn }) => handIn), scenarios }
   const added = await runInWorker<typeof gradeInWorker, number>(createWorker, request, signal, showProgress)
-  const all = [useGrading.getState().graded, ...added]
-  useGrading.setState({
-    graded: {
-      students: all.flatMap(({ students }) => students),
-      rejected: all.flatMap(({ rejected }) => rejected),
-      handIns: new Map(all.flatMap(({ handIns }) => [...handIns])),
-    },
-  })
+  const entries = files.map(({ fingerprint }, i) => [fingerprint, added[i] as ItemGrade[]] as const)
+  useGrading.setState({ graded: { version: assignment, grades: new Map([...grades, ...entries]) } })
 }
 
 /** An abort terminates the worker, so it also ends a student's endless loop at once. */

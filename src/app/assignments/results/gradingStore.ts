@@ -1,39 +1,30 @@
 import { create } from 'zustand'
-import type { ClassGrades } from '../../../assignments/grades.ts'
-import type { HandIn } from '../../../assignments/handIn.ts'
+import type { ReceivedFile } from '../../../assignments/receiveFiles.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import type { HandInChoice } from './duplicateHandIns.ts'
-import type { ReceivedFile, ReceivedFiles } from './receivedFiles.ts'
+import type { GradesByFingerprint, HandInChoice } from './studentResults.ts'
 
-/** The result of each file. A student with several files appears several times. */
-export interface GradedFiles extends ClassGrades {
-  readonly handIns: ReadonlyMap<string, HandIn>
-}
-
-export interface ChosenAssignment {
-  readonly lecture: LectureDocument
-  /** The key of a `KnownAssignment`. Absent for a file. */
-  readonly key?: string | undefined
-  /** A sentence that explains an automatic choice. */
-  readonly note?: string | undefined
-}
-
-interface GradingState extends ReceivedFiles {
-  readonly chosen: ChosenAssignment | undefined
-  readonly graded: GradedFiles
+interface GradingState {
+  readonly assignmentId: string | undefined
+  /** A sentence that explains an automatic choice of the assignment. */
+  readonly note: string | undefined
+  /** Every file that was added, in the order of arrival. `selectHandIns` decides which of them count. */
+  readonly files: readonly ReceivedFile[]
+  /** `version` only tells whether the grades are outdated. Read them with `getGradesOfVersion`. */
+  readonly graded: { readonly version: LectureDocument; readonly grades: GradesByFingerprint } | undefined
   /** By normalized student ID. */
   readonly choices: ReadonlyMap<string, HandInChoice>
 }
 
-const NO_GRADES: GradedFiles = { students: [], rejected: [], handIns: new Map() }
-const NO_FILES = { files: [], unreadable: [], graded: NO_GRADES, choices: new Map() }
+const NO_FILES = { files: [], choices: new Map(), note: undefined, graded: undefined }
 
 /** Lives only in memory, so students' work is never stored. It survives visits to the app's other pages. */
-export const useGrading = create<GradingState>(() => ({ chosen: undefined, ...NO_FILES }))
+export const useGrading = create<GradingState>(() => ({ assignmentId: undefined, ...NO_FILES }))
 
 /** The work in progress. It has its own store, so that a progress report does not render the tables again. */
 export const useGradingJob = create<{
   readonly controller?: AbortController
+  /** Present while hand-ins are graded. */
+  readonly version?: LectureDocument
   readonly progress?: { readonly label: string; readonly share?: number; readonly done?: string }
 }>(() => ({}))
 
@@ -43,19 +34,20 @@ export function cancelGradingJob(): void {
 
 export function removeAllFiles(): void {
   cancelGradingJob()
-  useGrading.setState(({ chosen }) => ({ ...NO_FILES, chosen: chosen && { ...chosen, note: undefined } }))
+  useGrading.setState(NO_FILES)
 }
 
-/** Keeps the files, which must then be graded again. */
-export function setAssignment(chosen: ChosenAssignment): void {
-  useGrading.setState({ chosen, graded: NO_GRADES })
+export function selectAssignment(assignmentId: string, note?: string): void {
+  useGrading.setState({ assignmentId, note })
 }
+
+const NO_GRADES: GradesByFingerprint = new Map()
+
+export const getGradesOfVersion = (
+  { graded }: GradingState,
+  version: LectureDocument | undefined,
+): GradesByFingerprint => (graded && graded.version === version ? graded.grades : NO_GRADES)
 
 export function chooseHandIn(studentId: string, choice: HandInChoice): void {
   useGrading.setState(({ choices }) => ({ choices: new Map(choices).set(studentId, choice) }))
-}
-
-export function listUngradedFiles({ files, graded }: GradingState): ReceivedFile[] {
-  const names = new Set([...graded.students, ...graded.rejected].map(({ file }) => file))
-  return files.filter(({ name }) => !names.has(name))
 }

@@ -1,11 +1,12 @@
-import { loadProblemGenerator, MAX_ENTRY_LENGTH } from '../../../assignments/gradeProblem.ts'
-import type { HandIn } from '../../../assignments/handIn.ts'
-import { type AssignmentItem, getSeedOfProblem, hasPersonalNumbers } from '../../../assignments/items.ts'
+import { loadProblemGenerator } from '../../../assignments/gradeProblem.ts'
+import { type AssignmentItem, findSeedOfAnswer, hasPersonalNumbers } from '../../../assignments/items.ts'
 import { createModelTaskAnswer } from '../../../assignments/modelAnswers.ts'
 import { createTaskAttempt } from '../../../assignments/taskAttempt.ts'
 import type { TaskSetup } from '../../../assignments/taskSetup.ts'
+import type { HandIn, TaskAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
+import { fillInSubjectsOfStop } from '../../../loading/fillInSubjects.ts'
 import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswers } from '../../../problems/marking.ts'
 import type { PracticeProblem } from '../../../problems/problem.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
@@ -20,9 +21,11 @@ async function findPathOfAttempt(setup: TaskSetup, answer: unknown, author: stri
   const { scenario, at } = await createTaskAttempt(setup, answer)
   const { page, title } = setup.item.stop
   if (scenario === undefined) return `/${page}${at && `/${at}`}`
+  // A challenge carries its own solution, which must not get into a URL.
+  const { solution: _solution, hints: _hints, beats: _keySteps, ...run } = scenario
   return formatLink({
     source: { builtIn: undefined },
-    scenario: { ...scenario, title: `${author}: ${title}`.slice(0, MAX_TITLE_LENGTH).toWellFormed() },
+    scenario: { ...run, title: `${author}: ${title}`.slice(0, MAX_TITLE_LENGTH).toWellFormed() },
     tree: { branches: [] },
     branch: 0,
     cursor: scenario.actions.length === setup.scenario?.actions.length ? 0 : setup.step,
@@ -40,8 +43,12 @@ async function findPathOfProblemRun(problem: PracticeProblem, entries: readonly 
   return findUrlOfStepThatExplainsAnswer(problem.scenario, found.part, wrongValue)
 }
 
-const generateProblem = async ({ id }: LectureDocument, item: AssignmentItem, student: string) =>
-  (await loadProblemGenerator(item))(getSeedOfProblem(id, item, student))
+const generateProblem = async (
+  { id }: LectureDocument,
+  item: AssignmentItem<'problem'>,
+  student: string,
+  answer?: unknown,
+) => (await loadProblemGenerator(item))(findSeedOfAnswer(id, item, student, answer))
 
 /** Returns the URL path of a student's attempt at a task, or of the run of the student's own problem. */
 export async function findReplayPath(
@@ -50,29 +57,57 @@ export async function findReplayPath(
   { student, answers }: HandIn,
 ): Promise<string | undefined> {
   const answer = getOwnPropertyValue(answers, item.id)
-  if (item.kind === 'question' || answer === undefined) return undefined
-  if (item.kind === 'task') return findPathOfAttempt(await getTaskSetup(item), answer, student)
-  const problem = await generateProblem(assignment, item, student)
-  const { seed, entries } = fieldsOf(answer)
-  const isOwn = seed === problem.seed && Array.isArray(entries)
-  return findPathOfProblemRun(problem, isOwn ? entries.map((entry) => String(entry).slice(0, MAX_ENTRY_LENGTH)) : [])
+  if (answer === undefined) return undefined
+  switch (item.kind) {
+    case 'question':
+      return undefined
+    case 'task':
+      return findPathOfAttempt(await getTaskSetup(item), answer, student)
+    case 'problem': {
+      const problem = await generateProblem(assignment, item, student, answer)
+      const { seed, entries } = fieldsOf(answer)
+      const isOwn = seed === problem.seed && Array.isArray(entries)
+      return findPathOfProblemRun(problem, isOwn ? entries.map(String) : [])
+    }
+  }
 }
 
-/** Returns an item's correct answer in a few words, and the URL path of the run or page that shows it. */
+/** Returns an item's correct answer in a few words, and for a problem the URL path of its run. */
 export async function describeSolution(
   assignment: LectureDocument,
   item: AssignmentItem,
 ): Promise<{ answer: string; path?: string | undefined }> {
-  if (hasPersonalNumbers(item)) return { answer: 'Personal numbers' }
-  if (item.kind === 'problem') {
-    const problem = await generateProblem(assignment, item, '')
-    const answer = problem.parts.map(({ expected }) => formatStudentAnswer(expected)).join('; ')
-    return { answer, path: await findPathOfProblemRun(problem, []) }
+  switch (item.kind) {
+    case 'problem': {
+      if (hasPersonalNumbers(item)) return { answer: 'Personal numbers' }
+      const problem = await generateProblem(assignment, item, '')
+      const answer = problem.parts.map(({ expected }) => formatStudentAnswer(expected)).join('; ')
+      return { answer, path: await findPathOfProblemRun(problem, []) }
+    }
+    case 'task':
+      // This rejects if the task has no valid sample solution.
+      await loadSampleSolution(assignment, item)
+      return { answer: 'See the solution' }
+    case 'question':
+      return { answer: item.keyStep.choices.flatMap(({ text, correct }) => (correct ? text : [])).join(' or ') }
   }
-  if (item.kind === 'task') {
-    const setup = await getTaskSetup(item)
-    const path = await findPathOfAttempt(setup, await createModelTaskAnswer(setup), 'Sample solution')
-    return { answer: 'See the solution', path }
+}
+
+/** Returns a task's sample solution, and a lecture whose only screen shows the solved task. */
+export async function loadSampleSolution(
+  assignment: LectureDocument,
+  item: AssignmentItem<'task'>,
+): Promise<{ answer: TaskAnswer; lecture: LectureDocument }> {
+  const setup = await getTaskSetup(item)
+  const answer = await createModelTaskAnswer(setup)
+  const { scenario, at = 'end' } = await createTaskAttempt(setup, answer)
+  const beats = [{ kind: 'plain', at, claim: item.keyStep.claim, check: [] }] as const
+  const stop = item.stop.kind === 'run' && scenario ? { ...item.stop, scenario, beats } : { ...item.stop, beats }
+  return {
+    answer,
+    lecture: {
+      ...assignment,
+      sections: [{ id: 'solution', title: 'Sample solution', stops: [fillInSubjectsOfStop(stop)] }],
+    },
   }
-  return { answer: (item.keyStep.choices ?? []).flatMap(({ text, correct }) => (correct ? text : [])).join(' or ') }
 }

@@ -1,14 +1,10 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
-import { cancelGradingJob, removeAllFiles, setAssignment, useGrading } from './gradingStore.ts'
+import { removeAllFiles, selectAssignment, useGrading } from './gradingStore.ts'
 
-/** Opens the page that grades hand-ins. Without an assignment, the page keeps its earlier results or asks for one. */
-export function openGrading(assignment?: LectureDocument): void {
-  const before = useGrading.getState().chosen?.lecture
-  if (assignment && JSON.stringify(assignment) !== JSON.stringify(before)) {
-    cancelGradingJob()
-    if (before && before.id !== assignment.id) removeAllFiles()
-    setAssignment({ lecture: assignment })
-  }
+/** Opens the page that grades hand-ins with the current version of an assignment. Its earlier hand-ins stay. */
+export function openGrading({ id }: Pick<LectureDocument, 'id'>): void {
+  if ((useGrading.getState().assignmentId ?? id) !== id) removeAllFiles()
+  selectAssignment(id)
   navigateToPath('/grade')
 }

@@ -10,7 +10,11 @@ export interface StudentOrder {
 const ID_COLLATOR = new Intl.Collator('en', { numeric: true })
 
 /** Returns the students whose ID contains `query`. Students with equal scores stay in the order of their IDs. */
-export function listStudents(students: readonly StudentGrade[], query: string, order: StudentOrder): StudentGrade[] {
+export function listStudents<Student extends StudentGrade>(
+  students: readonly Student[],
+  query: string,
+  order: StudentOrder,
+): Student[] {
   const wanted = normalizeStudentId(query)
   const compareIds = (a: StudentGrade, b: StudentGrade) => ID_COLLATOR.compare(a.id, b.id)
   const direction = order.isDescending ? -1 : 1

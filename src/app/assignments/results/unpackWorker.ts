@@ -1,23 +1,17 @@
 import type { HandInFile, RejectedFile } from '../../../assignments/grades.ts'
-import { parseHandIn } from '../../../assignments/parseHandIn.ts'
-import { unpackFiles } from '../../../assignments/unpackFiles.ts'
-import { LECTURE_SCHEMA_VERSION } from '../../../engine/lecture/lecture.ts'
-import { decodeTextFile } from '../../../engine/text/decode.ts'
+import { type ReceivedFile, receiveFile } from '../../../assignments/receiveFiles.ts'
 import { serveWorkerTask } from '../../../store/worker/serveWorkerTask.ts'
-import type { ReceivedFile } from './receivedFiles.ts'
 
-/** Unpacks zip files and reads the IDs in each hand-in, which the page needs before it knows the assignment. */
-export async function unpackInWorker(files: readonly HandInFile[]): Promise<(ReceivedFile | RejectedFile)[]> {
-  const unpacked = await unpackFiles(files, async () => undefined)
-  return unpacked.map((file) => ('reason' in file ? file : identifyFile(file)))
+interface UnpackingRequest {
+  readonly files: readonly (HandInFile | RejectedFile)[]
+  /** The browser lists the files of one drop in no useful order, so they all get the same number. */
+  readonly arrival: number
 }
 
-function identifyFile(file: HandInFile): ReceivedFile | RejectedFile {
-  const parsed = parseHandIn(file.content)
-  if (parsed.ok) return { ...file, ids: { assignment: parsed.handIn.assignment, student: parsed.handIn.student } }
-  const decoded = typeof file.content === 'string' ? undefined : decodeTextFile(file.content)
-  const isLecture = decoded?.ok && decoded.text.includes(LECTURE_SCHEMA_VERSION)
-  return isLecture ? file : { file: file.name, reason: parsed.reason }
+export async function unpackInWorker({ files, arrival }: UnpackingRequest): Promise<ReceivedFile[]> {
+  const received: ReceivedFile[][] = []
+  for (const file of files) received.push(await receiveFile(file, arrival, async () => undefined))
+  return received.flat()
 }
 
 serveWorkerTask(unpackInWorker)

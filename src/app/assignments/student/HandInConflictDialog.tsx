@@ -1,27 +1,25 @@
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import page from '../../lecture/LecturePage.module.css'
-import { toAnswersById } from './itemAnswers.ts'
-import { formatItemTitle } from './itemLabels.ts'
 import { type HandInConflict, useHandInConflict } from './openHandIn.ts'
 import styles from './StudentAssignmentPage.module.css'
-import { saveAnswers } from './studentWork.ts'
+import { replaceWork } from './transferWork.ts'
 
 const close = () => useHandInConflict.setState({ conflict: undefined })
 
 /** Asks before the answers of an opened hand-in replace other answers in this browser. */
-export function HandInConflictDialog({ conflict: { handIn, items } }: { conflict: HandInConflict }) {
+export function HandInConflictDialog({ conflict: { assignmentId, studentId, items } }: { conflict: HandInConflict }) {
   const replaceAnswers = () => {
-    saveAnswers(handIn.assignment, handIn.student, toAnswersById(items))
+    replaceWork(assignmentId, studentId, items)
     close()
   }
   return (
     <ModalDialog title="Replace your answers?" onClose={close}>
       <div className={styles.form}>
-        <p>This browser has different answers to these items. They may be newer than the answers in the file.</p>
+        <p>This browser has different answers or code for these items. They may be newer than those in the file.</p>
         <ul>
           {items.map((item) => (
-            <li key={item.id}>{formatItemTitle(item)}</li>
+            <li key={item.id}>{item.title}</li>
           ))}
         </ul>
         <div className={page.actions}>

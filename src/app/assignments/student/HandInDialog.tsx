@@ -1,16 +1,15 @@
 import { Download } from 'lucide-react'
 import { useState } from 'react'
-import { HAND_IN_SCHEMA_VERSION } from '../../../assignments/handIn.ts'
-import { serializeHandIn } from '../../../assignments/parseHandIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { isInSandboxedFrame } from '../../standalone/restrictedFrame.ts'
+import { createHandInFile } from './handInFile.ts'
 import { ItemList } from './ItemList.tsx'
-import { type StudentItem, toAnswersById } from './itemAnswers.ts'
-import { isItemDone } from './itemLabels.ts'
+import type { StudentItem } from './itemAnswers.ts'
+import { describeCodeThatCounts, isItemDone } from './itemLabels.ts'
 import styles from './StudentAssignmentPage.module.css'
 
 const MAX_FILE_NAME_PART_LENGTH = 40
@@ -31,14 +30,9 @@ export function HandInDialog({ assignment, studentId, items, onOpen, onClose }: 
   const [downloadedText, setDownloadedText] = useState<string>()
   const unfinished = items.filter((item) => !isItemDone(item))
   const fileName = `${toFileNamePart(assignment.title)}_${toFileNamePart(studentId)}.json`
+  const { text, hasTypedCode } = createHandInFile(assignment, studentId)
+  const withOtherCode = items.filter(({ unsavedCode }) => unsavedCode)
   const download = () => {
-    const answers = toAnswersById(items)
-    const text = serializeHandIn({
-      schema: HAND_IN_SCHEMA_VERSION,
-      assignment: assignment.id,
-      student: studentId,
-      answers,
-    })
     downloadFile(fileName, 'application/json', text)
     setDownloadedText(text)
   }
@@ -52,6 +46,14 @@ export function HandInDialog({ assignment, studentId, items, onOpen, onClose }: 
             : `You have not finished ${formatCount(unfinished.length, 'item')}:`}
         </p>
         {unfinished.length > 0 && <ItemList label="Unfinished items" items={unfinished} isCompact onOpen={onOpen} />}
+        {withOtherCode.length > 0 && (
+          <p data-typed-code>
+            {withOtherCode.map(describeCodeThatCounts).join(' ')}{' '}
+            {hasTypedCode
+              ? 'The file also holds the code in the editor, so you can continue later.'
+              : 'The code in the editor is too long for the file, so it stays only in this browser.'}
+          </p>
+        )}
         <Button weight="solid" onClick={download}>
           <Download size={16} />
           Download the hand-in

@@ -15,35 +15,30 @@ import { openFilePicker } from '../../routing/scenarioFiles.ts'
 import { HandInConflictDialog } from './HandInConflictDialog.tsx'
 import { HandInDialog } from './HandInDialog.tsx'
 import { ItemList } from './ItemList.tsx'
-import { listStudentItems, type StudentItem } from './itemAnswers.ts'
+import { hasWork, listStudentItems, type StudentItem } from './itemAnswers.ts'
 import { isItemDone } from './itemLabels.ts'
 import { useHandInConflict } from './openHandIn.ts'
 import styles from './StudentAssignmentPage.module.css'
 import { StudentIdForm } from './StudentIdForm.tsx'
-import {
-  isWorkUnsaved,
-  readStudentId,
-  rememberAssignmentPath,
-  useWorkRevision,
-  watchWorkInOtherTabs,
-} from './studentWork.ts'
+import { isWorkUnsaved, readStudentId, rememberAssignmentTitle, useWorkRevision } from './studentWork.ts'
+import { useAnsweredProblems } from './useAnsweredProblems.ts'
 import { useTaskVerdicts } from './useTaskVerdicts.ts'
 
 /** The overview of a students' copy: the student's ID, the items, and "Hand in". `id` is the URL path of the page. */
 export function StudentAssignmentPage({ id, assignment }: { id: string; assignment: LectureDocument }) {
   useWorkRevision()
-  useEffect(watchWorkInOtherTabs, [])
   const studentId = readStudentId(assignment.id)
   useEffect(() => {
-    if (studentId !== undefined) rememberAssignmentPath(assignment.id, id)
-  }, [assignment, id, studentId])
+    if (studentId !== undefined) rememberAssignmentTitle(assignment)
+  }, [assignment, studentId])
+  useAnsweredProblems(assignment)
   useTaskVerdicts(assignment, studentId)
   const [dialog, setDialog] = useState<'changeId' | 'handIn'>()
   const closeDialog = () => setDialog(undefined)
   const { conflict } = useHandInConflict()
   const controls = useRef<HTMLDivElement>(null)
   const items = listStudentItems(assignment, studentId ?? '')
-  const isStarted = items.some(({ answer }) => answer !== undefined)
+  const isStarted = items.some(hasWork)
   const nextItem = items.find((item) => !isItemDone(item))
   const openScreen = (screen: LectureScreen | undefined) => {
     // Without an ID, the form says that the ID is missing.
@@ -127,7 +122,7 @@ export function StudentAssignmentPage({ id, assignment }: { id: string; assignme
             onClose={closeDialog}
           />
         )}
-        {conflict?.handIn.assignment === assignment.id && <HandInConflictDialog conflict={conflict} />}
+        {conflict?.assignmentId === assignment.id && <HandInConflictDialog conflict={conflict} />}
       </HasFormulasContext>
     </main>
   )

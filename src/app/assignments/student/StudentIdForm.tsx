@@ -1,11 +1,11 @@
 import { type FormEvent, useId, useState } from 'react'
-import { MAX_STUDENT_ID_LENGTH } from '../../../assignments/handIn.ts'
 import { hasPersonalNumbers, listAssignmentItems } from '../../../assignments/items.ts'
+import { MAX_STUDENT_ID_LENGTH } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { addMissingAnswers } from './itemAnswers.ts'
 import styles from './StudentAssignmentPage.module.css'
-import { readWork, setStudentId } from './studentWork.ts'
+import { setStudentId } from './studentWork.ts'
+import { copyWorkToStudent } from './transferWork.ts'
 
 interface StudentIdFormProps {
   readonly assignment: LectureDocument
@@ -25,8 +25,7 @@ export function StudentIdForm({ assignment, studentId, onDone }: StudentIdFormPr
     event.preventDefault()
     const entered = text.trim()
     if (entered === '') return setIsRefused(true)
-    if (studentId !== undefined && copiesAnswers)
-      addMissingAnswers(assignment, entered, readWork(assignment.id, studentId))
+    if (studentId !== undefined && copiesAnswers) copyWorkToStudent(assignment, studentId, entered)
     setStudentId(assignment.id, entered)
     onDone()
   }

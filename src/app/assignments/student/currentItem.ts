@@ -1,18 +1,39 @@
 import { useMemo } from 'react'
-import type { ItemAnswer } from '../../../assignments/handIn.ts'
 import { getSeedOfProblem } from '../../../assignments/items.ts'
+import type { ItemAnswer, ProblemAnswer } from '../../../engine/lecture/handIn.ts'
 import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../../engine/lecture/lecture.ts'
+import type { ItemKind } from '../../../engine/lecture/lectureKeyStep.ts'
+import { withEntry } from '../../../problems/entries.ts'
+import { showInfoNotice } from '../../../store/notices.ts'
 import { findKeyStepOfScreen } from '../../lecture/lectureScreens.ts'
 import { useLecture } from '../../lecture/lectureStore.ts'
-import { listStudentItems, type StudentItem } from './itemAnswers.ts'
-import { readStudentId, saveAnswers, saveTypedCode, saveVerdict, useWorkRevision } from './studentWork.ts'
+import { isBlankAnswer, isProblemAnswer, listStudentItems, type StudentItem } from './itemAnswers.ts'
+import {
+  readStudentId,
+  readWork,
+  saveAnswers,
+  saveTypedCode,
+  saveVerdict,
+  updateWork,
+  useWorkRevision,
+} from './studentWork.ts'
+import { useAnsweredProblems } from './useAnsweredProblems.ts'
 
-export interface ItemOnScreen extends StudentItem {
-  /** The seed of the student's problem, if the item is a problem. */
-  readonly seed: number
-  save(answer: ItemAnswer, meetsGoals?: boolean): void
-  /** Undefined discards the typed code, so that the editor shows the functions of the run. */
-  saveTypedCode(code: StudentItem['typedCode']): void
+export type ItemOnScreen<Kind extends ItemKind = ItemKind> = StudentItem<Kind> & ItemControls
+
+interface ItemControls {
+  /** The entries of a problem, even if they are only spaces. */
+  readonly entries: readonly string[] | undefined
+  /** The numbers that the student can switch to, if the teacher has changed the numbers of an answered problem. */
+  readonly otherNumbers: 'current' | 'earlier' | undefined
+  save(answer: ItemAnswer): void
+  saveVerdict(answer: ItemAnswer, meetsGoals: boolean): void
+  saveEntry(index: number, text: string): void
+  /** Shows the other numbers with their own entries, and keeps the entries on screen for a switch back. */
+  switchNumbers(): void
+  saveTypedCode(name: string, code: string): void
+  /** Lets the editor show the functions of the run. */
+  discardTypedCode(): void
 }
 
 /** Returns undefined unless the screen is an item of a students' copy. */
@@ -24,19 +45,66 @@ export function findItemOfScreen(lecture: LectureDocument, screen: LectureScreen
   return (
     item && {
       ...item,
-      seed: getSeedOfProblem(lecture.id, item, studentId),
-      save(answer, meetsGoals) {
-        saveAnswers(lecture.id, studentId, { [item.id]: answer })
-        if (meetsGoals !== undefined) saveVerdict(lecture.id, studentId, item, meetsGoals)
-      },
-      saveTypedCode: (code) => saveTypedCode(lecture.id, studentId, item.id, code),
+      ...createProblemActions(lecture.id, studentId, item),
+      ...createCodeActions(lecture.id, studentId, item),
+      save: (answer) => saveAnswers(lecture.id, studentId, { [item.id]: answer }),
+      saveVerdict: (answer, meetsGoals) => saveVerdict(lecture.id, studentId, item, answer, meetsGoals),
     }
   )
+}
+
+function createProblemActions(
+  assignmentId: string,
+  studentId: string,
+  item: StudentItem,
+): Pick<ItemOnScreen, 'entries' | 'otherNumbers' | 'saveEntry' | 'switchNumbers'> {
+  const { id, seed } = item
+  const readAnswer = (field: 'answers' | 'answersSetAside'): ProblemAnswer | undefined => {
+    const answer = readWork(assignmentId, studentId)[field]?.[id]
+    return isProblemAnswer(answer) ? answer : undefined
+  }
+  const currentSeed = getSeedOfProblem(assignmentId, item, studentId)
+  const setAside = readAnswer('answersSetAside')
+  const hasEarlierAnswer = !isBlankAnswer(setAside) && setAside?.seed !== seed
+  return {
+    entries: readAnswer('answers')?.entries,
+    otherNumbers: seed !== currentSeed ? 'current' : hasEarlierAnswer ? 'earlier' : undefined,
+    saveEntry(index, text) {
+      const stored = readAnswer('answers')
+      // Another tab has just switched the numbers, and this tab is about to follow.
+      if (stored && stored.seed !== seed) return
+      saveAnswers(assignmentId, studentId, { [id]: { seed, entries: withEntry(stored?.entries, index, text) } })
+    },
+    switchNumbers() {
+      const next =
+        seed === currentSeed || setAside?.seed === currentSeed ? setAside : { seed: currentSeed, entries: [] }
+      updateWork(assignmentId, studentId, ({ answers, answersSetAside }) => ({
+        answers: { ...answers, [id]: next },
+        answersSetAside: { ...answersSetAside, [id]: answers[id] },
+      }))
+    },
+  }
+}
+
+function createCodeActions(
+  assignmentId: string,
+  studentId: string,
+  { id, typedCode, unsavedCode }: StudentItem,
+): Pick<ItemOnScreen, 'saveTypedCode' | 'discardTypedCode'> {
+  return {
+    saveTypedCode: (name, code) => saveTypedCode(assignmentId, studentId, id, (old) => ({ ...old, [name]: code })),
+    discardTypedCode() {
+      if (typedCode) saveTypedCode(assignmentId, studentId, id, () => undefined)
+      const run = () => saveTypedCode(assignmentId, studentId, id, () => typedCode)
+      if (unsavedCode) showInfoNotice('Removed your code from the editor', [], { action: { label: 'Undo', run } })
+    },
+  }
 }
 
 export function useItemOnScreen(): ItemOnScreen | undefined {
   const { lecture, screen } = useLecture()
   const revision = useWorkRevision()
+  useAnsweredProblems(lecture)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the stored work changes with the revision
   return useMemo(() => lecture && screen && findItemOfScreen(lecture, screen), [lecture, screen, revision]) // oxlint-disable-line react-hooks/exhaustive-deps
 }

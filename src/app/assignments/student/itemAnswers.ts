@@ -1,69 +1,86 @@
 import * as v from 'valibot'
-import type { ItemAnswer, TaskAnswer } from '../../../assignments/handIn.ts'
+import { findChosenChoice } from '../../../assignments/choices.ts'
 import { type AssignmentItem, getSeedOfProblem, listAssignmentItems } from '../../../assignments/items.ts'
+import type { ItemAnswer, ProblemAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import { haveSameJsonText } from '../../../engine/text/canonical.ts'
-import { getVersionOfStop, readWork, saveAnswers, saveTypedCode } from './studentWork.ts'
+import type { ItemKind, QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
+import { type EntriesSummary, isEmptyEntry, summarizeEntries } from '../../../problems/entries.ts'
+import { getOwnPropertyValue } from '../../../protocols/collections.ts'
+import { getLoadedProblem } from './loadedProblems.ts'
+import { getVersionOfStop, readWork, type TypedCode } from './studentWork.ts'
 
-const problemAnswerSchema = v.object({ seed: v.number(), entries: v.array(v.string()) })
+const problemAnswerSchema = v.object({
+  seed: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+  entries: v.array(v.string()),
+})
+
+export const codeSchema = v.record(v.string(), v.string())
 
 const taskAnswerSchema = v.object({
   moves: v.optional(v.array(v.looseObject({ do: v.string() }))),
   settings: v.optional(v.record(v.string(), v.unknown())),
-  functions: v.optional(v.record(v.string(), v.string())),
+  functions: v.optional(codeSchema),
   at: v.optional(v.string()),
 })
 
 /** An item, with one student's answer. */
-export interface StudentItem extends AssignmentItem {
+export type StudentItem<Kind extends ItemKind = ItemKind> = AssignmentItem<Kind> & WorkOnItem
+
+interface WorkOnItem {
   readonly number: number
   readonly answer: ItemAnswer | undefined
+  /** The choice that the answer to a question names. Undefined if the teacher has removed that choice. */
+  readonly choice: QuestionChoice | undefined
+  /** The seed of the problem on screen. An answer keeps its numbers when the teacher changes those of the item. */
+  readonly seed: number
+  /** Undefined unless the item is an answered problem, and that problem is loaded. */
+  readonly entriesSummary: EntriesSummary | undefined
   /** Undefined unless the item is a task, and the player has run its answer on this version of the task. */
   readonly meetsGoals: boolean | undefined
-  readonly typedCode: TaskAnswer['functions']
+  readonly typedCode: TypedCode | undefined
+  /** The typed functions that differ from those of the answer. Undefined if there are none. */
+  readonly unsavedCode: TypedCode | undefined
 }
 
-/** Returns undefined for a damaged answer, and for an answer to a removed choice or to a problem with other numbers. */
-function parseItemAnswer(assignmentId: string, studentId: string, item: AssignmentItem, answer: unknown) {
-  if (item.kind === 'question') return item.keyStep.choices?.find(({ text }) => text === answer)?.text
-  if (item.kind === 'task') return v.is(taskAnswerSchema, answer) ? answer : undefined
-  const isOwn = v.is(problemAnswerSchema, answer) && answer.seed === getSeedOfProblem(assignmentId, item, studentId)
-  return isOwn && answer.entries.some((entry) => entry.trim() !== '') ? answer : undefined
+export const isProblemAnswer = (answer: unknown): answer is ProblemAnswer => v.is(problemAnswerSchema, answer)
+
+export const isBlankAnswer = (answer: unknown): boolean =>
+  answer === undefined || (isProblemAnswer(answer) && answer.entries.every(isEmptyEntry))
+
+/** Whether an untrusted answer has the form that an item needs. */
+export function fitsItem({ kind }: AssignmentItem, answer: unknown): answer is ItemAnswer {
+  return v.is({ question: v.string(), task: taskAnswerSchema, problem: problemAnswerSchema }[kind], answer)
 }
 
-export function listStudentItems(
-  assignment: LectureDocument,
-  studentId: string,
-  { answers, meetsGoals, typedCode } = readWork(assignment.id, studentId),
-): StudentItem[] {
-  return listAssignmentItems(assignment).map((item, i) => ({
-    ...item,
-    number: i + 1,
-    answer: parseItemAnswer(assignment.id, studentId, item, answers[item.id]),
-    meetsGoals: meetsGoals[item.id]?.[getVersionOfStop(item.stop)],
-    typedCode: typedCode?.[item.id],
-  }))
+export function findUnsavedCode(typedCode: TypedCode | undefined, answer: unknown): TypedCode | undefined {
+  const saved = (v.is(taskAnswerSchema, answer) && answer.functions) || {}
+  const unsaved = Object.entries(typedCode ?? {}).filter(
+    ([name, code]) => code.trim() !== getOwnPropertyValue(saved, name)?.trim(),
+  )
+  return unsaved.length > 0 ? Object.fromEntries(unsaved) : undefined
 }
 
-export const toAnswersById = (items: readonly StudentItem[]): Record<string, ItemAnswer> =>
-  Object.fromEntries(items.flatMap(({ id, answer }) => (answer === undefined ? [] : [[id, answer]])))
+export const hasWork = ({ answer, unsavedCode }: StudentItem): boolean => (answer ?? unsavedCode) !== undefined
 
-/**
- * Gives a student the answers to the items that they have not answered. Returns the items for which they already have
- * a different answer, each with the answer that was not added.
- */
-export function addMissingAnswers(
-  assignment: LectureDocument,
-  studentId: string,
-  added: Parameters<typeof listStudentItems>[2],
-): StudentItem[] {
-  const own = listStudentItems(assignment, studentId)
-  const offered = listStudentItems(assignment, studentId, added).filter(({ answer }) => answer !== undefined)
-  const findOwnAnswer = ({ number }: StudentItem) => own[number - 1]?.answer
-  const missing = offered.filter((item) => findOwnAnswer(item) === undefined)
-  saveAnswers(assignment.id, studentId, toAnswersById(missing))
-  for (const { id, typedCode, answer } of own)
-    if (!typedCode && !answer && added?.typedCode?.[id])
-      saveTypedCode(assignment.id, studentId, id, added.typedCode[id])
-  return offered.filter((item) => !haveSameJsonText(findOwnAnswer(item) ?? item.answer, item.answer))
+export function listStudentItems(assignment: LectureDocument, studentId: string): StudentItem[] {
+  const work = readWork(assignment.id, studentId)
+  return listAssignmentItems(assignment).map((item, i) => {
+    const stored = getOwnPropertyValue(work.answers, item.id)
+    const answer = fitsItem(item, stored) && !isBlankAnswer(stored) ? stored : undefined
+    // The numbers must not change while the student clears the last entry.
+    const seed = isProblemAnswer(stored) ? stored.seed : getSeedOfProblem(assignment.id, item, studentId)
+    const problem = getLoadedProblem(item, seed)
+    const typedCode = getOwnPropertyValue(work.typedCode ?? {}, item.id)
+    return {
+      ...item,
+      number: i + 1,
+      answer,
+      choice: item.kind === 'question' ? findChosenChoice(item.keyStep, answer) : undefined,
+      seed,
+      entriesSummary: problem && isProblemAnswer(answer) ? summarizeEntries(problem, answer.entries) : undefined,
+      meetsGoals: work.meetsGoals[item.id]?.[getVersionOfStop(item.stop)],
+      typedCode,
+      unsavedCode: findUnsavedCode(typedCode, answer),
+    }
+  })
 }

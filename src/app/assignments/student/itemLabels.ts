@@ -1,4 +1,5 @@
 import { formatCount } from '../../../engine/text/plural.ts'
+import type { EntriesSummary } from '../../../problems/entries.ts'
 import { ITEM_KIND_LABELS } from '../teacher/itemText.ts'
 import type { StudentItem } from './itemAnswers.ts'
 
@@ -7,15 +8,32 @@ export const formatItemKind = ({ kind, points }: StudentItem): string =>
 
 export const formatItemTitle = ({ number, stop }: StudentItem): string => `${number}. ${stop.title}`
 
-export const isItemDone = ({ kind, answer, meetsGoals }: StudentItem): boolean =>
-  answer !== undefined && (kind === 'task' ? meetsGoals === true : !hasEmptyEntry(answer))
+export function isItemDone({ kind, answer, choice, entriesSummary, meetsGoals }: StudentItem): boolean {
+  return {
+    question: choice !== undefined,
+    task: answer !== undefined && meetsGoals === true,
+    problem: entriesSummary?.status === 'complete',
+  }[kind]
+}
 
-const hasEmptyEntry = (answer: StudentItem['answer']): boolean =>
-  typeof answer === 'object' && 'entries' in answer && answer.entries.some((entry) => entry.trim() === '')
+export function describeItemStatus(item: StudentItem): string {
+  const { kind, answer, choice, entriesSummary, meetsGoals, unsavedCode } = item
+  if (answer === undefined) return unsavedCode ? 'Code has not run' : 'Not answered'
+  return {
+    question: choice ? 'Answered' : 'Choose again',
+    task: meetsGoals === undefined ? 'Checking…' : meetsGoals ? 'Goals met' : 'Goals not met',
+    problem: entriesSummary ? describeEntries(entriesSummary) : 'Checking…',
+  }[kind]
+}
 
-export function describeItemStatus({ kind, answer, meetsGoals }: StudentItem): string {
-  if (answer === undefined) return 'Not answered'
-  if (meetsGoals !== undefined) return meetsGoals ? 'Goals met' : 'Goals not met'
-  if (kind === 'task') return 'Checking…'
-  return hasEmptyEntry(answer) ? 'Partly answered' : 'Answered'
+function describeEntries({ status, unreadableLabels: { length } }: EntriesSummary): string {
+  if (status === 'unreadable') return `${length} unreadable ${length === 1 ? 'entry' : 'entries'}`
+  return status === 'complete' ? 'Answered' : status === 'partial' ? 'Partly answered' : 'Not answered'
+}
+
+/** Tells a student whose editor differs from the answer which of the two is graded. */
+export function describeCodeThatCounts({ number, answer, meetsGoals }: StudentItem): string {
+  if (answer === undefined) return `In item ${number}, your code counts only after it has run without an error.`
+  const saved = meetsGoals ? 'the last code that met every goal' : 'the last code that ran without an error'
+  return `In item ${number}, ${saved} counts, not the code in the editor.`
 }

@@ -1,65 +1,84 @@
 import { create } from 'zustand'
-import type { HandIn } from '../../../assignments/handIn.ts'
-import { parseHandIn } from '../../../assignments/parseHandIn.ts'
-import { isStudentCopy, type LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { normalizeStudentId } from '../../../assignments/items.ts'
+import { findById } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { readHandIn } from '../../../loading/readHandIn.ts'
 import { showInfoNotice } from '../../../store/notices.ts'
-import { loadLectureOfFile } from '../../lecture/lectureOfFile.ts'
-import { USER_LECTURE_ID, useLecture } from '../../lecture/lectureStore.ts'
 import { showNoticeOnPage } from '../../lecture/loadLecture.ts'
-import { loadLectureByName, openLectureOverview } from '../../lecture/routing/lectureRoute.ts'
-import { LECTURE_URL_HANDLERS } from '../../lecture/routing/lectureRouting.ts'
-import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
-import { addMissingAnswers, listStudentItems, type StudentItem } from './itemAnswers.ts'
-import { readAssignmentPath, setStudentId } from './studentWork.ts'
+import { openLectureOverview } from '../../lecture/routing/lectureRoute.ts'
+import { loadCurrentCopy } from './currentCopy.ts'
+import { listWorkOfHandIn } from './handInFile.ts'
+import { fitsItem, isBlankAnswer, listStudentItems } from './itemAnswers.ts'
+import { formatItemTitle } from './itemLabels.ts'
+import { unlockWork } from './openCopy.ts'
+import { readStudentId, setStudentId } from './studentWork.ts'
+import { addWork, type ItemWork } from './transferWork.ts'
 
 export interface HandInConflict {
-  readonly handIn: HandIn
-  /** The items whose answer in the file differs from the answer in this browser, with the file's answers. */
-  readonly items: readonly StudentItem[]
+  readonly assignmentId: string
+  readonly studentId: string
+  /** The file's work on the items for which this browser has other work. */
+  readonly items: readonly (ItemWork & { readonly title: string })[]
 }
 
 export const useHandInConflict = create<{ readonly conflict?: HandInConflict | undefined }>()(() => ({}))
 
-/** Looks for the students' copy in this tab, in the single file, among the copies that this browser has opened, and in the app. */
-async function findStudentCopy(assignmentId: string): Promise<{ id: string; lecture: LectureDocument } | undefined> {
-  const isWanted = (lecture: LectureDocument) => isStudentCopy(lecture) && lecture.id === assignmentId
-  const open = useLecture.getState()
-  if (open.lecture && isWanted(open.lecture)) return { id: open.id, lecture: open.lecture }
-  const ofFile = await loadLectureOfFile()
-  if (!('lines' in ofFile) && isWanted(ofFile)) return { id: FILE_LECTURE_NAME, lecture: ofFile }
-  const id = readAssignmentPath(assignmentId) ?? assignmentId
-  if (id === USER_LECTURE_ID || !LECTURE_URL_HANDLERS.isLecturePath(`/${id}`)) return undefined
-  const lecture = await loadLectureByName(id)
-  return 'lines' in lecture || !isWanted(lecture) ? undefined : { id, lecture }
-}
-
 /** Restores the work in a hand-in, and shows its assignment. Returns the reasons why that is not possible. */
 export async function openHandIn(text: string, isCurrent: () => boolean): Promise<readonly string[]> {
-  const parsed = parseHandIn(text)
+  const parsed = readHandIn(text)
   if (!parsed.ok) return [parsed.reason]
-  const { handIn } = parsed
-  const found = await findStudentCopy(handIn.assignment)
+  const { assignment: assignmentId, student: studentId } = parsed.handIn
+  const found = await loadCurrentCopy(assignmentId)
   if (found === undefined) {
     return [
-      `This file is a hand-in for the assignment “${handIn.assignment}”, which is not open.`,
+      `This file is a hand-in for the assignment “${assignmentId}”, which this browser does not have.`,
       'To continue your work, open the link or file from your teacher, and then open this file again.',
       'To grade the file, use “Grade hand-ins” on the Teach page.',
     ]
   }
-  if (!isCurrent()) return []
+  if (!(await unlockWork(assignmentId)) || !isCurrent()) return []
   const { id, lecture } = found
-  const work = { answers: handIn.answers, meetsGoals: {} }
+  const items = listStudentItems(lecture, studentId)
+  const written = listWorkOfHandIn(parsed.handIn).filter(
+    ({ answer, unsavedCode }) => unsavedCode || !isBlankAnswer(answer),
+  )
+  const work = written.filter(({ id, answer, unsavedCode }) => {
+    const item = findById(items, id)
+    if (item === undefined) return true
+    return (answer === undefined || fitsItem(item, answer)) && (unsavedCode === undefined || item.kind === 'task')
+  })
   // A hand-in has no date, so only the student knows which of two answers is newer.
-  const items = addMissingAnswers(lecture, handIn.student, work)
-  setStudentId(lecture.id, handIn.student)
-  useHandInConflict.setState({ conflict: items.length > 0 ? { handIn, items } : undefined })
+  const conflicts = addWork(lecture, studentId, work).map((conflict) => {
+    const item = findById(items, conflict.id)
+    return { ...conflict, title: item ? formatItemTitle(item) : 'An item of another version of the assignment' }
+  })
+  const hidden = work.filter(({ id }) => !findById(items, id))
+  const restored = work.filter(({ id }) => findById(items, id) && !findById(conflicts, id))
+  const lines = describeSideEffects(written.length - work.length, hidden.length, readStudentId(assignmentId), studentId)
+  setStudentId(assignmentId, studentId)
+  useHandInConflict.setState({
+    conflict: conflicts.length > 0 ? { assignmentId, studentId, items: conflicts } : undefined,
+  })
   openLectureOverview(id, lecture)
-  const restored = listStudentItems(lecture, handIn.student, work).filter(({ answer }) => answer !== undefined).length
-  const unused = Object.keys(handIn.answers).length - restored
-  const lines = unused > 0 ? [`${formatCount(unused, 'other answer')} did not fit this version of the assignment.`] : []
-  const title = `Restored ${formatCount(restored - items.length, 'answer')} of ${handIn.student}`
-  const notify = () => void showInfoNotice(title, lines, { clearsOnNavigation: true })
-  showNoticeOnPage(notify, (page) => page?.kind === 'lecture' && page.id === id)
+  const title = `Restored ${formatCount(restored.length, 'answer')} of ${studentId}`
+  const notify = () => void showInfoNotice(title, lines, { clearsOnNavigation: true, isPersistent: lines.length > 0 })
+  if (restored.length > 0 || conflicts.length === 0 || lines.length > 0)
+    showNoticeOnPage(notify, (page) => page?.kind === 'lecture' && page.id === id)
   return []
+}
+
+function describeSideEffects(
+  damagedCount: number,
+  hiddenCount: number,
+  oldId: string | undefined,
+  newId: string,
+): string[] {
+  return [
+    damagedCount > 0 && `Could not read ${formatCount(damagedCount, 'answer')} in the file.`,
+    hiddenCount > 0 &&
+      `This version of the assignment lacks ${formatCount(hiddenCount, 'item')} that the file answers. Your next hand-in keeps that work.`,
+    oldId !== undefined &&
+      normalizeStudentId(oldId) !== normalizeStudentId(newId) &&
+      `Your work as “${oldId}” stays in this browser. To return to it, choose “Change ID”.`,
+  ].filter((line) => line !== false)
 }

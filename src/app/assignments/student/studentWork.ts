@@ -1,26 +1,42 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
-import type { ItemAnswer, TaskAnswer } from '../../../assignments/handIn.ts'
 import { type AssignmentItem, normalizeStudentId } from '../../../assignments/items.ts'
-import type { LectureStop } from '../../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureStop, stopToJsonValue } from '../../../engine/lecture/lecture.ts'
+import { haveSameJsonText } from '../../../engine/text/canonical.ts'
 import { fnv1aHash } from '../../../engine/text/fnv1aHash.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
+import { APP_VERSION } from '../../../engine/version.ts'
+import { storedAnswersSchema } from '../../../loading/readUserActions.ts'
+import { cacheByIdentity, getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { DraftStore } from '../../../store/drafts/DraftStore.ts'
+import { encryptedStorage, privateStorage } from '../../../store/drafts/privateStorage.ts'
+import { listLectureDrafts } from '../../lecture/editor/draftList.ts'
+import { assignmentTitles, lastStudentIds } from './startedAssignments.ts'
 
 const workSchema = v.object({
   /** By item ID. The answer to an item that the teacher has removed stays, because the item may return. */
-  answers: v.record(v.string(), v.unknown()),
+  answers: storedAnswersSchema,
   /** By item ID and version of the task, whether the answer met every goal. Two tabs may show different versions. */
   meetsGoals: v.record(v.string(), v.record(v.string(), v.boolean())),
-  /** By item ID and function name, the text in a task's editor. It may not run, so it is not part of a hand-in. */
+  /** By item ID and function name, the text in a task's editor. It may not run, so it is not the answer. */
   typedCode: v.optional(v.record(v.string(), v.optional(v.record(v.string(), v.string())))),
+  /** By item ID, the answer to the numbers that the student has switched away from. */
+  answersSetAside: v.optional(v.record(v.string(), v.unknown())),
 })
 
 export type StudentWork = v.InferOutput<typeof workSchema>
 
-const works = new DraftStore('assignmentWork.', v.parser(workSchema))
-const lastStudents = new DraftStore('assignmentStudent.', v.parser(v.string()))
-const overviewPaths = new DraftStore('assignmentPath.', v.parser(v.string()))
+/** The text in a task's editor, by function name. */
+export type TypedCode = Readonly<Record<string, string>>
+
+/** Reads all work, and writes a teacher's trial answers, which are as secret as the answer key. */
+const works = new DraftStore('assignmentWork.', v.parser(workSchema), privateStorage)
+
+/** Writes a student's work, which needs no password in the single file. */
+const plainWorks = new DraftStore('assignmentWork.', v.parser(workSchema))
+
+/** Returns undefined unless this browser also has the assignment as its teacher. */
+export const findTeacherDraftId = (assignmentId: string): string | undefined =>
+  listLectureDrafts().find((draft) => draft.assignmentId === assignmentId)?.id
 
 /** The student of each assignment in this tab. Another tab must not change the student in the middle of an answer. */
 const studentsOfTab = new Map<string, string | undefined>()
@@ -28,18 +44,18 @@ const studentsOfTab = new Map<string, string | undefined>()
 /** A component that reads students or their work calls this hook, so that it renders again after a change. */
 export const useWorkRevision = create<number>()(() => 0)
 
-const announceWorkChange = (): void => useWorkRevision.setState((revision) => revision + 1, true)
+export const announceWorkChange = (): void => useWorkRevision.setState((revision) => revision + 1, true)
 
 export const watchWorkInOtherTabs = (): (() => void) => works.watchOtherTabs(announceWorkChange)
 
 export function readStudentId(assignmentId: string): string | undefined {
-  if (studentsOfTab.get(assignmentId) === undefined) studentsOfTab.set(assignmentId, lastStudents.read(assignmentId))
+  if (studentsOfTab.get(assignmentId) === undefined) studentsOfTab.set(assignmentId, lastStudentIds.read(assignmentId))
   return studentsOfTab.get(assignmentId)
 }
 
 export function setStudentId(assignmentId: string, studentId: string): void {
   studentsOfTab.set(assignmentId, studentId)
-  lastStudents.write(assignmentId, studentId, false, STORAGE_NOTICE)
+  lastStudentIds.write(assignmentId, studentId, false, STORAGE_NOTICE)
   announceWorkChange()
 }
 
@@ -56,11 +72,17 @@ export const readWork = (assignmentId: string, studentId: string): StudentWork =
 
 /** Before the first answer, a refused student ID shows that the browser stores nothing. */
 export const isWorkUnsaved = (assignmentId: string, studentId: string): boolean =>
-  lastStudents.isUnsaved(assignmentId) || works.isUnsaved(formatWorkId(assignmentId, studentId))
+  lastStudentIds.isUnsaved(assignmentId) || works.isUnsaved(formatWorkId(assignmentId, studentId))
 
-function updateWork(assignmentId: string, studentId: string, change: (old: StudentWork) => Partial<StudentWork>): void {
+/** Applies a change to the stored work, which another tab may have changed since this tab showed it. */
+export function updateWork(
+  assignmentId: string,
+  studentId: string,
+  change: (old: StudentWork) => Partial<StudentWork>,
+): void {
   const old = readWork(assignmentId, studentId)
-  works.write(formatWorkId(assignmentId, studentId), { ...old, ...change(old) }, true, STORAGE_NOTICE)
+  const store = encryptedStorage && findTeacherDraftId(assignmentId) !== undefined ? works : plainWorks
+  store.write(formatWorkId(assignmentId, studentId), { ...old, ...change(old) }, true, STORAGE_NOTICE)
   announceWorkChange()
 }
 
@@ -68,7 +90,7 @@ function updateWork(assignmentId: string, studentId: string, change: (old: Stude
 export const saveAnswers = (
   assignmentId: string,
   studentId: string,
-  answers: Readonly<Record<string, ItemAnswer>>,
+  answers: Readonly<Record<string, unknown>>,
 ): void =>
   updateWork(assignmentId, studentId, (old) => ({
     answers: { ...old.answers, ...answers },
@@ -79,25 +101,33 @@ export const saveTypedCode = (
   assignmentId: string,
   studentId: string,
   itemId: string,
-  code: TaskAnswer['functions'],
-): void => updateWork(assignmentId, studentId, ({ typedCode }) => ({ typedCode: { ...typedCode, [itemId]: code } }))
+  change: (old: TypedCode | undefined) => TypedCode | undefined,
+): void =>
+  updateWork(assignmentId, studentId, ({ typedCode }) => ({
+    typedCode: { ...typedCode, [itemId]: change(getOwnPropertyValue(typedCode ?? {}, itemId)) },
+  }))
 
-/** Changes whenever the teacher edits the stop, which holds the task and its scenario. */
-export const getVersionOfStop = cacheByIdentity((stop: LectureStop): string => String(fnv1aHash(JSON.stringify(stop))))
+/** Changes whenever the teacher edits the stop, which holds the task and its scenario, and with the app's checks. */
+export const getVersionOfStop = cacheByIdentity((stop: LectureStop): string =>
+  String(fnv1aHash(APP_VERSION + JSON.stringify(stopToJsonValue(stop)))),
+)
 
-/** Stores whether the saved answer meets every goal of this version of the task. */
-export const saveVerdict = (
+/** Stores whether an answer meets every goal of this version of the task, unless another answer has replaced it. */
+export function saveVerdict(
   assignmentId: string,
   studentId: string,
   { id, stop }: AssignmentItem,
+  answer: unknown,
   isMet: boolean,
-): void =>
-  updateWork(assignmentId, studentId, ({ meetsGoals }) => ({
-    meetsGoals: { ...meetsGoals, [id]: { ...meetsGoals[id], [getVersionOfStop(stop)]: isMet } },
+): void {
+  const { answers, meetsGoals } = readWork(assignmentId, studentId)
+  const version = getVersionOfStop(stop)
+  // Two tabs share one record, so a tab that only shows the work should not write it.
+  if (!haveSameJsonText(answers[id], answer) || meetsGoals[id]?.[version] === isMet) return
+  updateWork(assignmentId, studentId, () => ({
+    meetsGoals: { ...meetsGoals, [id]: { ...meetsGoals[id], [version]: isMet } },
   }))
+}
 
-/** Stores the URL path of the version that was opened last, so that a hand-in can lead back to its assignment. */
-export const rememberAssignmentPath = (assignmentId: string, path: string): void =>
-  void overviewPaths.write(assignmentId, path, false, STORAGE_NOTICE)
-
-export const readAssignmentPath = (assignmentId: string): string | undefined => overviewPaths.read(assignmentId)
+export const rememberAssignmentTitle = ({ id, title }: LectureDocument): void =>
+  void assignmentTitles.write(id, title, false, STORAGE_NOTICE)

@@ -1,21 +1,25 @@
 import { describeReplayError, evaluateAttempt } from '../../../assignments/gradeTask.ts'
-import type { TaskAnswer } from '../../../assignments/handIn.ts'
 import type { AssignmentItem } from '../../../assignments/items.ts'
 import { createTaskAttempt, readSetting } from '../../../assignments/taskAttempt.ts'
 import type { TaskSetup } from '../../../assignments/taskSetup.ts'
+import type { TaskAnswer } from '../../../engine/lecture/handIn.ts'
 import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { createRecord, namesOfItems } from '../../../engine/text/collections.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { BranchTree } from '../../../store/session/branchTree.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
+import { getRunOfMainSession } from '../../../store/session/session.ts'
 import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
 import { mainView, showPageInMainView } from '../../../store/view.ts'
 import { openScenario } from '../../routing/openScenario.ts'
 import { getTaskSetup } from '../getTaskSetup.ts'
 
 /** Returns the answer that a student's run amounts to. Changes that the task does not offer are left out. */
-export async function readAnswerFromRun({ stop, keyStep }: AssignmentItem, run: LoadedRun): Promise<TaskAnswer> {
-  const { settings, functions } = keyStep.task ?? {}
+export async function readAnswerFromRun(
+  { stop, keyStep }: AssignmentItem<'task'>,
+  run: LoadedRun,
+): Promise<TaskAnswer> {
+  const { settings, functions } = keyStep.task
   const attempt = scenarioOfCurrentBranch(run)
   const moves = listStudentMoves(run, typeof stop.scenario === 'object' ? stop.scenario.actions : [])
   return {
@@ -41,12 +45,12 @@ export interface TaskReplay {
   readonly meetsGoals: boolean
   /** The reason why the grader would not accept the answer. */
   readonly refusal?: string
-  /** Puts the answer on screen. Undefined if it cannot run. */
-  readonly show?: () => void
+  /** Puts the answer on screen, and resolves to the scenario or URL state that shows it. Undefined if it cannot run. */
+  readonly show?: () => Promise<Scenario | string | undefined>
 }
 
 /** Runs an answer as the grader will, so that a student is never told of a success that earns no points. */
-export async function replayTaskAnswer(item: AssignmentItem, answer: TaskAnswer): Promise<TaskReplay> {
+export async function replayTaskAnswer(item: AssignmentItem<'task'>, answer: TaskAnswer): Promise<TaskReplay> {
   try {
     const setup = await getTaskSetup(item)
     const attempt = await createTaskAttempt(setup, answer)
@@ -56,7 +60,7 @@ export async function replayTaskAnswer(item: AssignmentItem, answer: TaskAnswer)
       controller.signal.throwIfAborted()
     }
     const meetsGoals = (await evaluateAttempt(setup, attempt)).every(({ met }) => met)
-    const show = () =>
+    const show = async () =>
       attempt.scenario ? showRun(setup, attempt.scenario, answer.moves?.length ?? 0, meetsGoals) : showPage(attempt.at)
     return { meetsGoals, show }
   } catch (error) {
@@ -64,18 +68,25 @@ export async function replayTaskAnswer(item: AssignmentItem, answer: TaskAnswer)
   }
 }
 
-function showPage(rest: string): void {
+function showPage(rest: string): string {
   const { page } = mainView.getState()
   if (page?.kind === 'lab') showPageInMainView({ ...page, rest })
+  return rest
 }
 
 /** Opens the moves as a branch. An unsolved run stops after the last move, so that the student can add another. */
-function showRun({ scenario, step }: TaskSetup, attempt: Scenario, moveCount: number, isSolved: boolean): void {
-  const start = { ...attempt, actions: scenario?.actions ?? [] }
+async function showRun(
+  { scenario, step }: TaskSetup,
+  attempt: Scenario,
+  moveCount: number,
+  isSolved: boolean,
+): Promise<Scenario | undefined> {
+  const start = moveCount === 0 ? attempt : { ...attempt, actions: scenario?.actions ?? [] }
   const moves = attempt.actions.slice(attempt.actions.length - moveCount)
   const [action, ...later] = moves
   const trunk = BranchTree.of(getLoadedProtocol(start.lab), start)
   const cursor = isSolved ? Number.POSITIVE_INFINITY : (moves.at(-1)?.at_step ?? step) + 1
   const place = action ? { tree: trunk.addBranch({ parent: 0, action, later }), branch: 1, cursor } : { cursor: step }
-  void openScenario(start, { builtIn: undefined }, place)
+  const run = (await openScenario(start, { builtIn: undefined }, place)) ? getRunOfMainSession() : undefined
+  return run && scenarioOfCurrentBranch(run)
 }

@@ -1,5 +1,5 @@
 import { useEffect } from 'react'
-import type { TaskAnswer } from '../../../assignments/handIn.ts'
+import type { TaskAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { listStudentItems } from './itemAnswers.ts'
 import { saveVerdict, useWorkRevision } from './studentWork.ts'
@@ -13,11 +13,11 @@ export function useTaskVerdicts(assignment: LectureDocument, studentId: string |
     const item = listStudentItems(assignment, studentId).find(
       ({ kind, answer, meetsGoals }) => kind === 'task' && answer !== undefined && meetsGoals === undefined,
     )
-    if (item === undefined) return
+    if (item?.kind !== 'task') return
     let isCurrent = true
     void import('./taskReplay.ts')
       .then(({ replayTaskAnswer }) => replayTaskAnswer(item, item.answer as TaskAnswer))
-      .then(({ meetsGoals }) => isCurrent && saveVerdict(assignment.id, studentId, item, meetsGoals))
+      .then(({ meetsGoals }) => isCurrent && saveVerdict(assignment.id, studentId, item, item.answer, meetsGoals))
     return () => {
       isCurrent = false
     }

@@ -5,27 +5,28 @@ import { LectureEditorSwitch, LectureEditorTextField } from '../../lecture/edito
 import { editKeyStep } from '../../lecture/editor/editorStore.ts'
 import type { DraftKeyStep } from '../../lecture/editor/model/lectureDraft.ts'
 import { createSharedSeed } from './assignmentDraft.ts'
+import { HiddenInputFields } from './HiddenInputFields.tsx'
 import type { AssignmentProblems } from './useAssignmentProblems.ts'
 
 interface Props {
   readonly keyStep: DraftKeyStep
-  readonly isProblem: boolean
+
   readonly problems: AssignmentProblems
 }
 
-/** The editor's fields that only an assignment's item has, and the reasons why the item cannot be graded. */
-export function AssignmentItemFields({ keyStep, isProblem, problems }: Props) {
-  const { id, at, points = 1, task } = keyStep
+/** The editor's fields that only an assignment's item has, and the reasons why the item cannot be handed out. */
+export function AssignmentItemFields({ keyStep, problems }: Props) {
+  const { id, at, points = 1 } = keyStep
   const reasons = problems.filter(({ itemId }) => itemId === id).map(({ reason }) => reason)
   return (
     <>
       {reasons.length > 0 && (
         <p className={styles.warning} role="alert">
-          <b>This item cannot be graded.</b> {reasons.join(' ')}
+          <b>This item is not ready to hand out.</b> {reasons.join(' ')}
         </p>
       )}
       <PointsField points={points} onChange={(changed, field) => editKeyStep(id, { points: changed }, field)} />
-      {isProblem && (
+      {keyStep.kind === 'problem' && (
         <div className={styles.group}>
           <LectureEditorSwitch
             label="Personal numbers"
@@ -37,22 +38,7 @@ export function AssignmentItemFields({ keyStep, isProblem, problems }: Props) {
           </p>
         </div>
       )}
-      {task?.functions && (
-        <>
-          <LectureEditorTextField
-            label="Hidden input"
-            hint="optional"
-            isPlain
-            rows={3}
-            value={task.hidden_input}
-            maxLength={LECTURE_SCREEN_LIMITS.hiddenInput}
-            onType={(text, field) => editKeyStep(id, { task: { ...task, hidden_input: text || undefined } }, field)}
-          />
-          <p className={styles.note}>
-            Students do not get this text. On it, their functions must give the same output as the sample solution.
-          </p>
-        </>
-      )}
+      {keyStep.kind === 'task' && keyStep.task.functions && <HiddenInputFields id={id} task={keyStep.task} />}
     </>
   )
 }

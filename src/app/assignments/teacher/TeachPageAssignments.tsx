@@ -4,7 +4,7 @@ import { findById } from '../../../engine/text/collections.ts'
 import { COURSE_TOPICS } from '../../../labs/catalog.ts'
 import { showLoadErrorNotice } from '../../../store/notices.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { editBuiltInLecture, editNewDraft } from '../../lecture/editor/openDraft.ts'
+import { editBuiltInLecture, editNewAssignment } from '../../lecture/editor/openDraft.ts'
 import { loadBuiltInLecture } from '../../lecture/loadLecture.ts'
 import { downloadLectureAsHtml } from '../../lecture/routing/lectureLink.ts'
 import { toAbsoluteLink } from '../../routing/currentLink.ts'
@@ -29,7 +29,7 @@ export function CreateAndGradeRows() {
       {isCreating && (
         <ChooseItemsDialog
           isNew
-          onChoose={(sections, title) => editNewDraft(createAssignmentDraft(title, sections))}
+          onChoose={(sections, title) => void editNewAssignment(createAssignmentDraft(title, sections))}
           onClose={() => setIsCreating(false)}
         />
       )}
@@ -42,7 +42,11 @@ export function PreparedAssignments() {
     <section>
       <div className={styles.heading}>
         <h2>Prepared assignments</h2>
-        <small>Each takes about 30 minutes. Their answers are public.</small>
+        <small>
+          {BUILT_IN_ASSIGNMENTS.length > 0
+            ? 'Each takes about 30 minutes. Their answers are public.'
+            : 'A file for students does not include them.'}
+        </small>
       </div>
       <ul className={styles.drafts}>
         {BUILT_IN_ASSIGNMENTS.map(({ id, topic }) => {

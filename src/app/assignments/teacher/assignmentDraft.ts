@@ -1,3 +1,4 @@
+import { withNewHiddenInputs } from '../../../assignments/hiddenInputs.ts'
 import { LECTURE_SCHEMA_VERSION } from '../../../engine/lecture/lecture.ts'
 import type { LectureSectionWithOptionalIds } from '../../../engine/lecture/lectureIds.ts'
 import {
@@ -32,7 +33,7 @@ export function addAssignmentSections(
   added: readonly LectureSectionWithOptionalIds[],
 ): LectureDraft {
   const sections = [...draft.sections]
-  for (const section of added.map(createDraftSection)) {
+  for (const section of withNewHiddenInputs({ sections: added }).sections.map(createDraftSection)) {
     const index = sections.findIndex(({ title }) => title === section.title)
     const existing = sections[index]
     if (existing) sections[index] = { ...existing, stops: [...existing.stops, ...section.stops] }

@@ -1,5 +1,6 @@
 import { listAssignmentItems } from '../../../assignments/items.ts'
 import { createStudentCopy } from '../../../assignments/studentCopy.ts'
+import { listUnfinishedItems } from '../../../assignments/unfinishedItems.ts'
 import { type LectureDocument, serializeLecture } from '../../../engine/lecture/lecture.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
@@ -30,7 +31,8 @@ export const loadAssignmentProblems = async (assignment: LectureDocument) =>
 export async function prepareHandOut(assignment: LectureDocument): Promise<PreparedHandOut> {
   try {
     const items = listAssignmentItems(assignment)
-    const refusals = (await loadAssignmentProblems(assignment)).map(({ itemId, reason }) => {
+    const problems = [...listUnfinishedItems(assignment), ...(await loadAssignmentProblems(assignment))]
+    const refusals = problems.map(({ itemId, reason }) => {
       const item = findById(items, itemId)
       return item ? `“${formatTitleOrUntitled(item.stop)}”: ${reason}` : reason
     })

@@ -32,9 +32,9 @@ const listProblemTypes = ({ problems }: CourseTopic) => PROBLEM_TYPES.filter(({ 
 export const TOPICS_WITH_ITEMS = COURSE_TOPICS.filter((topic) => listProblemTypes(topic).length > 0)
 
 function toOffer({ id, kind, stop, keyStep }: AssignmentItem, isDefault: boolean): ItemOffer {
-  const { title, scenario, page, text } = stop
+  const { id: _id, question: _question, slides: _slides, figures: _figures, extended: _extended, ...offered } = stop
   const points = keyStep.points ?? DEFAULT_POINTS[kind]
-  return { id, kind, points, isDefault, stop: { title, scenario, page, text, beats: [{ ...keyStep, points }] } }
+  return { id, kind, points, isDefault, stop: { ...offered, beats: [{ ...keyStep, points }] } }
 }
 
 /** Lists a topic's problem types, and the questions and tasks of its built-in assignment and its chapter. */
@@ -49,8 +49,8 @@ export async function listItemOffers(
   ])
   const points = DEFAULT_POINTS.problem
   const problems = listProblemTypes(topic).map(({ id, title }): ItemOffer => {
-    const beats = [{ at: '', claim: 'Solve this problem.', check: [], points }]
-    return { id, kind: 'problem', points, isDefault: true, stop: { title, practice: id, beats } }
+    const beats = [{ kind: 'problem', at: '', claim: 'Solve this problem.', check: [], points }] as const
+    return { id, kind: 'problem', points, isDefault: true, stop: { kind: 'practice', title, practice: id, beats } }
   })
   const standalone = STANDALONE_CHAPTER_ITEMS[topic.chapter?.id ?? '']
   return [

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react'
-import { listAssignmentItems } from '../../../assignments/items.ts'
+import { type AssignmentItem, listAssignmentItems } from '../../../assignments/items.ts'
+import { listUnfinishedItems } from '../../../assignments/unfinishedItems.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { loadAssignmentProblems } from './handOut.ts'
 
@@ -7,14 +8,23 @@ export type AssignmentProblems = Awaited<ReturnType<typeof loadAssignmentProblem
 
 const TYPING_PAUSE_ms = 400
 
-/** Finds the items of a draft that the grader cannot grade. Editing a title or a headline does not run the tasks again. */
+function selectGradedContent({ keyStep }: AssignmentItem): object | undefined {
+  switch (keyStep.kind) {
+    case 'question':
+      return keyStep.choices
+    case 'task':
+      return keyStep.task
+    case 'problem':
+      return undefined
+  }
+}
+
+/** Finds the items of a draft that cannot be handed out. Editing a title or a headline does not run the tasks again. */
 export function useAssignmentProblems(lecture: LectureDocument): AssignmentProblems {
   const [problems, setProblems] = useState<AssignmentProblems>([])
   const key =
     lecture.assignment &&
-    JSON.stringify(
-      listAssignmentItems(lecture).map(({ id, keyStep: { at, choices, task } }) => [id, at, choices, task]),
-    )
+    JSON.stringify(listAssignmentItems(lecture).map((item) => [item.id, item.keyStep.at, selectGradedContent(item)]))
   const findProblems = useEffectEvent(() => loadAssignmentProblems(lecture))
   useEffect(() => {
     if (key === undefined) return
@@ -27,5 +37,5 @@ export function useAssignmentProblems(lecture: LectureDocument): AssignmentProbl
       clearTimeout(timer)
     }
   }, [key])
-  return problems
+  return lecture.assignment ? [...listUnfinishedItems(lecture), ...problems] : problems
 }

@@ -18,7 +18,15 @@ export function ActivityPanel() {
   const keyStep = useCurrentLectureStopStore((stop) => stop.task)
   const stop = lecture && screen && findLectureStopOfScreen(lecture, screen)
   const question = lecture && screen && findQuestionOfScreen(lecture, screen)
-  const body = lecture && screen && findKeyStepOfScreen(lecture, screen)?.body
+  const { kind = 'plain', body } = (lecture && screen && findKeyStepOfScreen(lecture, screen)) ?? {}
+  // A task's panel appears only when its run has loaded.
+  const label = {
+    plain: 'Text',
+    question: 'Question',
+    answer: 'Question',
+    task: keyStep ? 'Task' : 'Text',
+    problem: 'Text',
+  }[kind]
   const panel = useRef<HTMLElement>(null)
   // On a phone, the page scrolls together with the panel, and each new screen starts with its figure.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the screen changes
@@ -29,9 +37,9 @@ export function ActivityPanel() {
     <aside
       ref={panel}
       className={styles.activity}
-      aria-label={question ? 'Question' : keyStep?.task ? 'Task' : 'Text'}
-      data-activity={question?.isAnswerScreen === false ? 'question' : keyStep?.task ? 'task' : ''}
-      data-has-code={keyStep?.task?.functions !== undefined}
+      aria-label={label}
+      data-activity={question?.isAnswerScreen === false ? 'question' : keyStep ? 'task' : ''}
+      data-has-code={keyStep?.task.functions !== undefined}
     >
       <div>
         {body && (
@@ -47,7 +55,7 @@ export function ActivityPanel() {
           </div>
         )}
         {question && <QuestionPanel question={question} />}
-        {keyStep?.task && stop?.beats.includes(keyStep) && (
+        {keyStep && stop?.beats.includes(keyStep) && (
           <LectureTaskPanel key={keyStep.claim} stop={stop} keyStep={keyStep} task={keyStep.task} />
         )}
       </div>

@@ -1,6 +1,6 @@
 import { Suspense, useEffect, useMemo, useState } from 'react'
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
-import type { LectureKeyStep, LectureTask } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, LectureTask, TaskKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import {
   evaluateTaskInRun,
   evaluateTaskOnPage,
@@ -51,7 +51,7 @@ export function describeUnsolvedAttempt(task: LectureTask, verdicts: readonly Ta
 
 interface TaskProps {
   readonly stop: LectureStop
-  readonly keyStep: LectureKeyStep
+  readonly keyStep: TaskKeyStep
   readonly task: LectureTask
 }
 
@@ -96,7 +96,7 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
   const isFromEditor = useIsFromEditor(keyStep)
   const item = useItemOnScreen()
   const tryAgain = () => {
-    if (functions) item?.saveTypedCode(undefined)
+    item?.discardTypedCode()
     returnToLectureScreen()
   }
   const { TaskCodeEditor, TaskControls } = useLabViews(findLabById(scenario.lab)) ?? {}

@@ -1,4 +1,4 @@
-import { useEffect } from 'react'
+import { useLayoutEffect } from 'react'
 import { usePreferences } from '../../../store/preferences.ts'
 import { listenToWindow } from '../../../ui/dom/listenToWindow.ts'
 import { isDialogOpen, isTyping } from '../../commands/keyEvents.ts'
@@ -7,14 +7,19 @@ import styles from './PollControls.module.css'
 import { DISCUSS_PHASE, POLL_PHASES } from './questionState.ts'
 
 /** Calls `onPress` for a letter key. Only a presented question has these shortcuts, so they are not app commands. */
-function useLetterKey(letter: string, onPress: () => void): void {
-  useEffect(() =>
+export function useLetterKey(letter: string, onPress: () => void): void {
+  // The key must work as soon as the question is visible.
+  useLayoutEffect(() =>
     listenToWindow({
-      keydown({ key, target, ctrlKey, metaKey, altKey, repeat, defaultPrevented }) {
+      keydown(event) {
+        const { key, target, ctrlKey, metaKey, altKey, repeat, defaultPrevented } = event
         if (key.toLowerCase() !== letter || ctrlKey || metaKey || altKey || repeat || defaultPrevented) return
         const isInCountField = target instanceof Element && target.matches('[data-votes]')
         if ((isTyping(target) && !isInCountField) || isDialogOpen() || useBlankScreen.getState().isBlank) return
-        if (usePreferences.getState().letterKeys) onPress()
+        if (!usePreferences.getState().letterKeys) return
+        // The letter must not be typed into a field that gets the focus now.
+        event.preventDefault()
+        onPress()
       },
     }),
   )
@@ -41,7 +46,6 @@ export function PollPhaseButtons({ phase, onSelect }: { phase: number; onSelect(
 }
 
 export function CountHandsButton({ isPressed, onToggle }: { isPressed: boolean; onToggle(): void }) {
-  useLetterKey('h', onToggle)
   return (
     <button type="button" className={styles.count} title="Count hands (H)" aria-pressed={isPressed} onClick={onToggle}>
       Count hands

@@ -5,7 +5,7 @@ import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { useFooterControls } from '../../presenter/footerControlsStore.ts'
 import { stepThroughLecture } from '../lectureStore.ts'
 import { goToPollPhase } from './goToPollPhase.ts'
-import { CountHandsButton, PollPhaseButtons } from './PollControls.tsx'
+import { CountHandsButton, PollPhaseButtons, useLetterKey } from './PollControls.tsx'
 import styles from './PresentedQuestion.module.css'
 import {
   formatChoiceLetter,
@@ -43,10 +43,12 @@ export function PresentedQuestion({ question }: { question: LectureQuestion }) {
   const round = phase === VOTE_PHASE ? 0 : phase === SECOND_VOTE_PHASE ? 1 : undefined
   const classQuestion = phase === VOTE_PHASE && spokenQuestion
   const hasVotes = votes.some((counts) => countAllVotes(counts) > 0)
+  const toggleCounting = () => updateQuestionState(question, { isCounting: !isCounting })
+  // The footer with the button may appear later than the question.
+  useLetterKey('h', () => round !== undefined && toggleCounting())
   useLayoutEffect(() => {
     // After the answer, the footer is needed for the next question to the class.
     if (isAnswerScreen && spokenQuestion !== undefined) return
-    const toggleCounting = () => updateQuestionState(question, { isCounting: !isCounting })
     useFooterControls.setState({
       controls: (
         <>

@@ -25,12 +25,18 @@ import {
 export function QuestionPanel({ question }: { question: LectureQuestion }) {
   const item = useItemOnScreen()
   const isPresenting = useIsPresenting()
-  if (item) return <AssignmentQuestion item={item} />
-  return isPresenting ? (
-    <PresentedQuestion question={question} />
-  ) : (
-    <StudiedQuestion key={formatQuestionKey(question)} question={question} />
-  )
+  switch (item?.kind) {
+    case 'question':
+      return <AssignmentQuestion item={item} />
+    case 'task':
+    case 'problem':
+    case undefined:
+      return isPresenting ? (
+        <PresentedQuestion question={question} />
+      ) : (
+        <StudiedQuestion key={formatQuestionKey(question)} question={question} />
+      )
+  }
 }
 
 const REVEAL_WARNING = 'Choose an answer, or press → to reveal it'

@@ -13,7 +13,7 @@ export function VoteCountInput({ round, choice, count, onChange, onStep }: VoteC
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     const { key, currentTarget } = event
     // At the end of the number, → cannot move the caret, so it steps as it does everywhere else.
-    const isPastEnd = key === 'ArrowRight' && currentTarget.selectionStart === currentTarget.value.length
+    const isPastEnd = key === 'ArrowRight' && currentTarget.selectionEnd === currentTarget.value.length
     if (!isPastEnd && !['Enter', 'PageDown', 'PageUp', 'Escape'].includes(key)) return
     event.preventDefault()
     currentTarget.blur()
@@ -35,6 +35,8 @@ export function VoteCountInput({ round, choice, count, onChange, onStep }: VoteC
       onChange={({ target: { value } }) =>
         /^\d*$/.test(value) && onChange({ round, choice, count: value === '' ? undefined : Number(value) })
       }
+      // A new count replaces the old one.
+      onFocus={({ target }) => target.select()}
       onKeyDown={onKeyDown}
     />
   )

@@ -19,15 +19,25 @@ export interface LectureQuestion {
 }
 
 export function findQuestionOfScreen(lecture: LectureDocument, screen: LectureScreen): LectureQuestion | undefined {
-  const { id = '', claim = '', choices, answer, question: spokenQuestion } = findKeyStepOfScreen(lecture, screen) ?? {}
-  if (choices === undefined && !answer) return undefined
-  const neighbor = findAdjacentScreen(lecture, screen, choices ? 1 : -1)
-  if (choices !== undefined) {
-    const hasAnswerScreen = neighbor !== undefined && findKeyStepOfScreen(lecture, neighbor)?.answer === true
-    return { id, screen, claim, choices, spokenQuestion, isAnswerScreen: false, hasAnswerScreen }
+  const keyStep = findKeyStepOfScreen(lecture, screen)
+  switch (keyStep?.kind) {
+    case 'question': {
+      const { id = '', claim, choices, question: spokenQuestion } = keyStep
+      const next = findAdjacentScreen(lecture, screen, 1)
+      const hasAnswerScreen = next !== undefined && findKeyStepOfScreen(lecture, next)?.kind === 'answer'
+      return { id, screen, claim, choices, spokenQuestion, isAnswerScreen: false, hasAnswerScreen }
+    }
+    case 'answer': {
+      const previous = findAdjacentScreen(lecture, screen, -1)
+      const question = previous && findQuestionOfScreen(lecture, previous)
+      return question && { ...question, spokenQuestion: keyStep.question, isAnswerScreen: true }
+    }
+    case undefined:
+    case 'plain':
+    case 'task':
+    case 'problem':
+      return undefined
   }
-  const question = neighbor && findQuestionOfScreen(lecture, neighbor)
-  return question && { ...question, spokenQuestion, isAnswerScreen: true }
 }
 
 export const formatChoiceLetter = (index: number): string => String.fromCodePoint(65 + index)
@@ -56,13 +66,26 @@ const UNANSWERED: QuestionState = { phase: VOTE_PHASE, votes: [{}, {}] }
 /** The states of the open lecture's questions, by their headline and choices. */
 export const useQuestionStates = create<Readonly<Record<string, QuestionState>>>()(() => ({}))
 
-export const formatQuestionKey = ({ claim, choices }: LectureQuestion): string => JSON.stringify([claim, choices])
+/** The key is stored with the votes, so it must not say which choice is correct. */
+export const formatQuestionKey = ({ claim, choices }: LectureQuestion): string =>
+  JSON.stringify([claim, choices.map(({ text }) => text)])
 
 export const getQuestionState = (question: LectureQuestion, states = useQuestionStates.getState()): QuestionState =>
   states[formatQuestionKey(question)] ?? UNANSWERED
 
 export function updateQuestionState(question: LectureQuestion, change: Partial<QuestionState>): void {
-  useQuestionStates.setState({ [formatQuestionKey(question)]: { ...getQuestionState(question), ...change } })
+  const before = getQuestionState(question)
+  const { phase = before.phase } = change
+  // The fields for counting take the typed digits, so they open again by themselves only for the second vote.
+  const endsCounting = phase < before.phase || phase === REVEAL_PHASE
+  const state = { ...before, ...change, ...(endsCounting && { isCounting: false }) }
+  useQuestionStates.setState({ [formatQuestionKey(question)]: state })
+}
+
+/** Closes the fields for counting hands, because the lecturer has left the question. The counts stay. */
+export function stopCountingHands(): void {
+  for (const [key, state] of Object.entries(useQuestionStates.getState()))
+    if (state.isCounting) useQuestionStates.setState({ [key]: { ...state, isCounting: false } })
 }
 
 /** One count that the lecturer has typed. */

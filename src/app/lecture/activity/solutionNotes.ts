@@ -1,9 +1,22 @@
-import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
 import { formatChoiceLetter } from './questionState.ts'
 
 /** Returns the answers of a question or task for the speaker notes, with the correct choices first. */
-export function listSolutionNotes({ choices = [], task }: Pick<LectureKeyStep, 'choices' | 'task'>): string[] {
-  if (task?.success !== undefined) return [`Solution: ${task.success}`]
+export function listSolutionNotes(keyStep: LectureKeyStep | undefined): string[] {
+  switch (keyStep?.kind) {
+    case 'question':
+      return explainChoices(keyStep.choices)
+    case 'task':
+      return keyStep.task.success === undefined ? [] : [`Solution: ${keyStep.task.success}`]
+    case undefined:
+    case 'plain':
+    case 'answer':
+    case 'problem':
+      return []
+  }
+}
+
+function explainChoices(choices: readonly QuestionChoice[]): string[] {
   return [true, false].flatMap((isCorrect) =>
     choices.flatMap(({ correct = false, explanation }, i) =>
       correct === isCorrect

@@ -1,5 +1,5 @@
 import type { LectureStop } from '../../../engine/lecture/lecture.ts'
-import type { LectureKeyStep, TaskSolution } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { TaskKeyStep, TaskSolution } from '../../../engine/lecture/lectureKeyStep.ts'
 import { applyTaskSolution, withTaskSettings } from '../../../engine/lecture/task.ts'
 import { findStepNumbersOfKeySteps } from '../../../engine/record/keySteps.ts'
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
@@ -28,7 +28,7 @@ interface TaskAttempt {
   readonly isFinished: boolean
 }
 
-export function describeTaskAttempt(run: LoadedRun, stop: LectureStop, keyStep: LectureKeyStep): TaskAttempt {
+export function describeTaskAttempt(run: LoadedRun, stop: LectureStop, keyStep: TaskKeyStep): TaskAttempt {
   const original = typeof stop.scenario === 'object' ? stop.scenario : getCachedBuiltInScenario(stop.scenario)
   // An action at the end of a run extends the scenario, and any other action creates a branch.
   const appended = run.scenario.actions.length - (original ?? run.scenario).actions.length
@@ -43,11 +43,11 @@ export function describeTaskAttempt(run: LoadedRun, stop: LectureStop, keyStep: 
 }
 
 /** Plays the run to its end once the student has made all moves. After a changed setting, shows the task's step again. */
-export function showResultOfAttempt(attempt: Scenario, stop: LectureStop, keyStep: LectureKeyStep): void {
+export function showResultOfAttempt(attempt: Scenario, stop: LectureStop, keyStep: TaskKeyStep): void {
   void whenRunIsFullyRecorded((run) => {
     const { isChanged, moves } = describeTaskAttempt(run, stop, keyStep)
     if (!isChanged || scenarioOfCurrentBranch(run) !== attempt) return
-    const required = keyStep.task?.moves ?? countRemainingChallengeMoves(run.scenario.allowed ?? [], []) ?? 1
+    const required = keyStep.task.moves ?? countRemainingChallengeMoves(run.scenario.allowed ?? [], []) ?? 1
     if (moves === 0) jumpToStep(findStepNumbersOfKeySteps(run.recording, [keyStep], true)[0] ?? run.length)
     else if (moves >= required) usePlayer.getState().animateTo(run.length)
   })

@@ -1,5 +1,6 @@
 import { serializeLecture } from '../../../engine/lecture/lecture.ts'
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
+import { toLectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import type { Sentence, SentenceSegment } from '../../../engine/record/stepNote.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
@@ -9,6 +10,7 @@ import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { parseLogicalTimeSettings } from '../../../features/logical-time/settings.ts'
 import { LABS } from '../../../labs/registry.ts'
 import type { KeyStepWithStepNumber } from '../../../narration/story/keyStepClaims.ts'
+import { completeSubjectsForFile } from '../../../narration/story/subjectsOfHeadline.ts'
 import { findWrittenHeadline } from '../../../narration/story/tellStory.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../../../store/notices.ts'
@@ -21,7 +23,6 @@ import { testCausesOfMainRun } from '../../../store/session/testCauses.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView } from '../../../store/view.ts'
 import { flushUrlState } from '../../../ui/page/useUrlState.ts'
 import { TABLE_VIEW_TOGGLE } from '../../../ui/stage/figureViews.tsx'
-import { completeSubjectsForFile } from '../../../upgrade/subjectsOfHeadline.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { parseLectureFileText } from '../loadLecture.ts'
@@ -116,7 +117,7 @@ async function captureRun(steps: StepsToAdd): Promise<LectureStopWithOptionalId>
     // The diagram on screen may have been set by the current key step, so it does not apply to the others.
     const keepsDiagram = hasOwnDiagram && (steps === 'current' || keyStep.logical_time === undefined)
     return {
-      ...keyStep,
+      ...toLectureKeyStep(keyStep),
       ...(keepsDiagram && { logical_time: parseLogicalTimeSettings(logicalTime) }),
       ...(!isEmptyRecord(show) && { show }),
     }
@@ -125,6 +126,7 @@ async function captureRun(steps: StepsToAdd): Promise<LectureStopWithOptionalId>
   // If the user has changed the run, add "(edited)" to the title, because the title describes the original run.
   const suffix = builtIn === undefined && (branch !== 0 || basedOn !== undefined) ? ' (edited)' : ''
   return {
+    kind: 'run',
     title: scenario.title.slice(0, LECTURE_LIMITS.title - suffix.length) + suffix,
     // Leave out the scenario's key steps, because the stop has its own.
     scenario: builtIn ?? toScenarioDocument({ ...scenario, basedOn, beats: undefined }),
@@ -144,7 +146,7 @@ async function capturePage(labId: string, pageId: string, urlState: string): Pro
   const { proposedChecks } = await analyzeKeyStepOfLabPage(page, urlState)
   // The sentence of a live system describes a passing moment.
   const claim = entry?.isLive ? LIVE_STOP_HEADLINE : narrationToHeadline(narration ?? [title])
-  return { title, page, beats: [{ at: urlState, claim, check: proposedChecks }] }
+  return { kind: 'page', title, page, beats: [{ kind: 'plain', at: urlState, claim, check: proposedChecks }] }
 }
 
 /** Returns the sentence of the page with its highlights. Only its copy for screen readers has the unabridged text. */

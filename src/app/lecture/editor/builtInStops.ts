@@ -1,4 +1,5 @@
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
+import { toLectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import type { LabPageEntry } from '../../../labs/lab.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { findCourseTopic, findExercisePage } from '../../../labs/topics.ts'
@@ -54,7 +55,12 @@ export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
 async function loadScenarioStop(name: string, title: string): Promise<LectureStopWithOptionalId> {
   const scenario = await loadScenarioOfLectureStop(name)
   const start = { at: 'start', claim: narrationToHeadline([narrationBeforeFirstStep(scenario)]), check: [] }
-  return { title, scenario: name, beats: scenario.beats?.length ? scenario.beats : [start] }
+  return {
+    kind: 'run',
+    title,
+    scenario: name,
+    beats: (scenario.beats?.length ? scenario.beats : [start]).map(toLectureKeyStep),
+  }
 }
 
 /**
@@ -65,8 +71,9 @@ async function loadPageStop(page: string, title: string, claim: string): Promise
   const lectures = await Promise.all(PREPARED_LECTURES.map(({ id }) => loadBuiltInLecture(id)))
   const stops = lectures.flatMap(({ sections }) => sections).flatMap((section) => section.stops)
   return {
+    kind: 'page',
     title,
     page,
-    beats: stops.find((stop) => stop.page === page)?.beats ?? [{ at: '', claim, check: [] }],
+    beats: stops.find((stop) => stop.page === page)?.beats ?? [{ kind: 'plain', at: '', claim, check: [] }],
   }
 }

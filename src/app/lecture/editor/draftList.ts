@@ -1,15 +1,7 @@
+import { create } from 'zustand'
+import { type DraftListEntry, readDraftList } from '../../../loading/stored/readDraftList.ts'
 import { DraftStore } from '../../../store/drafts/DraftStore.ts'
-
-/** One entry in the list of drafts. The menus need only this list, so it is stored separately from the drafts. */
-export interface DraftListEntry {
-  readonly id: string
-  readonly title: string
-  /** The title of the lecture that the draft started as. Older drafts lack this field. */
-  readonly originalTitle?: string
-  /** False for an unchanged copy, which is discarded when the user starts another draft. */
-  readonly isEdited: boolean
-  readonly isAssignment?: boolean
-}
+import { privateStorage } from '../../../store/drafts/privateStorage.ts'
 
 /** The parts of a stored draft. They are not validated yet. */
 interface StoredLectureDraft {
@@ -20,19 +12,26 @@ interface StoredLectureDraft {
   readonly longTexts?: unknown
 }
 
-export const lectureDraftStore = new DraftStore<StoredLectureDraft>('draft.', Object)
+/** Reads every draft, and writes the drafts of assignments, which hold answer keys. */
+export const lectureDraftStore = new DraftStore<StoredLectureDraft>('draft.', Object, privateStorage)
+
+/** Writes the drafts of lectures, which need no password in the single file. */
+export const plainDraftStore = new DraftStore<StoredLectureDraft>('draft.', Object)
 
 /** The stored list of drafts. The whole list is a single value, stored under the id `''`. */
-export const lectureDraftListStore = new DraftStore('drafts', (list) =>
-  (list as DraftListEntry[]).filter(({ id, title }) => typeof id === 'string' && typeof title === 'string'),
-)
+export const lectureDraftListStore = new DraftStore('drafts', (list) => list)
 
 /** Lists the drafts in this browser, most recently changed first. */
-export function listLectureDrafts(): DraftListEntry[] {
-  // If the storage was full, it may hold a draft without its entry, or an entry without its draft.
-  const ids = new Set(lectureDraftStore.listIds())
-  const listed = (lectureDraftListStore.read('') ?? []).filter(({ id }) => ids.delete(id))
-  return [...listed, ...[...ids].map((id) => ({ id, title: '', isEdited: true }))]
-}
+export const listLectureDrafts = (): DraftListEntry[] =>
+  readDraftList(lectureDraftListStore.read(''), lectureDraftStore.listIds(), (id) => lectureDraftStore.read(id)?.file)
+
+/** A component that reads drafts calls this hook, so that it renders again after a change in this or another tab. */
+export const useLectureDraftsRevision = create<number>()(() => 0)
+
+export const announceDraftChange = (): void => useLectureDraftsRevision.setState((revision) => revision + 1, true)
+
+// An edit changes a draft, and a deletion changes the list.
+if (typeof addEventListener === 'function')
+  for (const store of [lectureDraftStore, lectureDraftListStore]) store.watchOtherTabs(announceDraftChange)
 
 export const formatTitleOrUntitled = ({ title }: { readonly title: string }): string => title.trim() || 'Untitled'

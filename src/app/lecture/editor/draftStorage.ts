@@ -1,8 +1,17 @@
 import { lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
 import { findById, idsOfItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
+import type { DraftListEntry } from '../../../loading/stored/readDraftList.ts'
 import { type StorageRefusalNotice, writeToStorage } from '../../../store/drafts/browserStorage.ts'
-import { lectureDraftListStore, lectureDraftStore, listLectureDrafts } from './draftList.ts'
+import { listStorageKeys } from '../../../store/drafts/DraftStore.ts'
+import { encryptedStorage } from '../../../store/drafts/privateStorage.ts'
+import {
+  announceDraftChange,
+  lectureDraftListStore,
+  lectureDraftStore,
+  listLectureDrafts,
+  plainDraftStore,
+} from './draftList.ts'
 import { draftToLecture, type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
 
@@ -17,6 +26,11 @@ const REFUSAL_NOTICE: StorageRefusalNotice = {
 
 const otherEntries = (id: string) => listLectureDrafts().filter((entry) => entry.id !== id)
 
+export function storeDraftList(entries: DraftListEntry[]): void {
+  lectureDraftListStore.write('', entries, false)
+  announceDraftChange()
+}
+
 /** Stores a draft in the browser. Returns false if the storage is full or blocked. */
 export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): boolean {
   const stored = findById(listLectureDrafts(), id)
@@ -25,12 +39,12 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
     title: draft.title,
     originalTitle: stored?.originalTitle ?? stored?.title ?? draft.title,
     isEdited,
-    ...(draft.assignment && { isAssignment: true }),
+    ...(draft.assignment && { assignmentId: draft.id }),
   }
   const { lecture, longTexts } = truncateOverlongFields(draftToLecture(draft))
   const content = { file: lectureToJsonValue(lecture), originalClaims: listOriginalHeadlines(draft), longTexts }
-  const isStored = lectureDraftStore.write(id, content, isEdited, REFUSAL_NOTICE)
-  lectureDraftListStore.write('', [entry, ...otherEntries(id)], false)
+  const isStored = (draft.assignment ? lectureDraftStore : plainDraftStore).write(id, content, isEdited, REFUSAL_NOTICE)
+  storeDraftList([entry, ...otherEntries(id)])
   return isStored
 }
 
@@ -43,9 +57,18 @@ export function readStoredDraft(
   return { fileText: JSON.stringify(file), originalClaims: originalClaims.map(String), longTexts: fieldsOf(longTexts) }
 }
 
+/** Lists the storage keys of the answers to an assignment, for any student ID. */
+export const listKeysOfWork = (assignmentId: string): string[] =>
+  listStorageKeys(() => localStorage).filter((key) => key.startsWith(`clusterscope.assignmentWork.${assignmentId}/`))
+
 export function deleteStoredDraft(id: string): void {
+  const assignmentId = findById(listLectureDrafts(), id)?.assignmentId
   lectureDraftStore.delete(id)
-  lectureDraftListStore.write('', otherEntries(id), false)
+  // Trial answers under a forgotten password could never be read or replaced.
+  if (assignmentId !== undefined)
+    for (const key of listKeysOfWork(assignmentId))
+      if (encryptedStorage?.findMissingLock(key)) localStorage.removeItem(key)
+  storeDraftList(otherEntries(id))
 }
 
 export function rememberOpenDraft(id: string): void {

@@ -6,7 +6,7 @@ import {
 } from '../../../engine/lecture/lecture.ts'
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
-import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, type Notice, showErrorNotice } from '../../../store/notices.ts'
 import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
 import { mainView } from '../../../store/view.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
@@ -86,7 +86,7 @@ export function removeDraftItemWithUndo(id: DraftItemId): void {
 
 /** Leaves the editor so that the user can choose a step. Starts at the selected stop's run or page, if there is one. */
 export async function startChoosingLectureStep(
-  stop: Pick<LectureStop, 'scenario' | 'page'> | undefined,
+  stop: Partial<Pick<LectureStop, 'scenario' | 'page'>> | undefined,
   urlState = '',
 ): Promise<void> {
   useIsChoosingLectureStep.setState(true)
@@ -102,16 +102,16 @@ export async function startChoosingLectureStep(
   }
 }
 
-/** Returns whether the draft is a valid lecture. If not, lists the texts that the user must shorten. */
-function confirmTextsFit(draft: LectureDraft): boolean {
-  const { errors } = truncateOverlongFields(draftToLecture(draft))
-  if (errors.length > 0) showErrorNotice('Shorten these texts first', errors, NOTICE_UNTIL_PAGE_CHANGES)
+/** Returns whether a draft's lecture is valid. If not, lists the texts that the user must shorten. */
+export function confirmTextsFit(lecture: LectureDocument, action?: Notice['action']): boolean {
+  const { errors } = truncateOverlongFields(lecture)
+  if (errors.length > 0) showErrorNotice('Shorten these texts first', errors, { ...NOTICE_UNTIL_PAGE_CHANGES, action })
   return errors.length === 0
 }
 
 /** Presents the draft. When presenter mode ends, returns to the editor at the screen that was shown last. */
 export function presentDraft(draft: LectureDraft): void {
-  if (!confirmTextsFit(draft)) return
+  if (!confirmTextsFit(draftToLecture(draft))) return
   presentLecture(draftToLecture(draft))
   if (!mainView.getState().presenting) return
   const unsubscribe = mainView.subscribe(({ presenting, page }, before) => {
@@ -131,25 +131,25 @@ export function presentDraft(draft: LectureDraft): void {
 export function startSolvingTask(id: DraftItemId): void {
   const { draft } = useLectureEditor.getState()
   const screen = draft && locateDraftItem(draft, id)?.screen
-  if (!draft || !screen || !confirmTextsFit(draft)) return
+  if (!draft || !screen || !confirmTextsFit(draftToLecture(draft))) return
   const lecture = draftToLecture(draft)
   useCurrentLectureStopStore.setState({ taskFromEditor: findKeyStepOfScreen(lecture, screen) })
   openLectureAt(lecture, screen)
 }
 
 export function openExportDialogForDraft(draft: LectureDraft): void {
-  if (!confirmTextsFit(draft)) return
+  if (!confirmTextsFit(draftToLecture(draft))) return
   if (listLectureScreens(draft).length > 0) openLectureExport(draftToLecture(draft))
   else showErrorNotice('This lecture has nothing to export', ['Include at least one stop.'], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
 /** Calls `action` with the draft as a lecture, unless the user must shorten a text first. */
 export function withLectureOfDraft(draft: LectureDraft, action: (lecture: LectureDocument) => unknown): void {
-  if (confirmTextsFit(draft)) action(draftToLecture(draft))
+  if (confirmTextsFit(draftToLecture(draft))) action(draftToLecture(draft))
 }
 
 export function saveDraftAsFile(draft: LectureDraft): void {
-  if (!confirmTextsFit(draft)) return
+  if (!confirmTextsFit(draftToLecture(draft))) return
   const name = formatFileName(formatTitleOrUntitled(draft))
   downloadFile(name, 'application/json', serializeLecture(draftToLecture(draft)))
 }

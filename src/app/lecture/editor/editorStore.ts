@@ -1,14 +1,14 @@
 import { create } from 'zustand'
 import { serializeLecture } from '../../../engine/lecture/lecture.ts'
-import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
-import { parseLectureFile } from '../../../engine/lecture/parseLectureFile.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { findKeyStepErrors } from '../../../loading/lectureKeyStepErrors.ts'
+import { parseLectureFile } from '../../../loading/readLecture.ts'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
-import { updateDraftKeyStep } from './model/draftEdits.ts'
+import { type KeyStepChange, updateDraftKeyStep } from './model/draftEdits.ts'
+import { type DraftChangeKind, keepEarlierVersions } from './model/earlierVersions.ts'
 import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
 
@@ -61,13 +61,29 @@ export function showDraft(draftId: string, draft: LectureDraft, isStored: boolea
   useLectureEditor.setState({ ...CLOSED, draftId, draft, selected, isStored })
 }
 
-/** Opens a new draft, and deletes the stored drafts that the user has never edited. */
-export function startDraft(draft: LectureDraft): void {
-  for (const { id, isEdited } of listLectureDrafts()) if (isEdited === false) deleteStoredDraft(id)
-  const draftId = createDraftId()
-  // An assignment can be handed out without any edit, and its hand-ins can be graded only with this draft.
-  showDraft(draftId, draft, storeDraft(draftId, draft, draft.assignment !== undefined))
+/** Makes the editor read a draft again, because the stored draft is replaced or deleted. */
+export function closeDraftIfOpen(draftId: string): void {
+  if (useLectureEditor.getState().draftId === draftId) useLectureEditor.setState(CLOSED)
 }
+
+const withTimeOfChange = (draft: LectureDraft): LectureDraft => ({
+  ...draft,
+  assignment: { ...draft.assignment, changed_at: new Date().toISOString() },
+})
+
+/**
+ * Opens a new draft, and deletes the copies of built-in lectures that the user has never edited.
+ *
+ * @param isOwnWork false for such a copy, which the user can make again at any time.
+ */
+export function startDraft(started: LectureDraft, isOwnWork = started.assignment !== undefined): void {
+  for (const { id, isEdited } of listLectureDrafts()) if (isEdited === false) deleteStoredDraft(id)
+  const [draftId, draft] = started.assignment ? [started.id, withTimeOfChange(started)] : [createDraftId(), started]
+  showDraft(draftId, draft, storeDraft(draftId, draft, isOwnWork))
+}
+
+/** Ends a series of keystrokes in one field. The next keystroke starts a new edit. */
+export const finishTyping = (): void => useLectureEditor.setState({ typedField: undefined })
 
 export function selectDraftItem(selected: DraftItemId): void {
   useLectureEditor.setState({ selected, typedField: undefined })
@@ -101,12 +117,13 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
       typedField: options.typedField,
       announcement: options.announcement ?? '',
     },
+    isStillTyping ? 'typing' : 'edit',
   )
   return true
 }
 
 /** @param typedField identifies the text field that the user is typing in. */
-export function editKeyStep(id: DraftItemId, fields: Partial<LectureKeyStep>, typedField?: string): boolean {
+export function editKeyStep(id: DraftItemId, fields: KeyStepChange, typedField?: string): boolean {
   return editDraft((draft) => updateDraftKeyStep(draft, id, fields), { typedField })
 }
 
@@ -122,11 +139,11 @@ function restore(from: StackName, to: StackName, announcement: string): void {
   const snapshot = state[from].at(-1)
   if (snapshot === undefined || draft === undefined) return
   const stacks = { [from]: state[from].slice(0, -1), [to]: [...state[to], { draft, selected }] }
-  commit(snapshot, { ...stacks, typedField: undefined, announcement })
+  commit(snapshot, { ...stacks, typedField: undefined, announcement }, 'undo')
 }
 
-function commit(snapshot: Snapshot, changes: Partial<EditorState>): void {
-  const { draftId } = useLectureEditor.getState()
-  const isStored = storeDraft(draftId, snapshot.draft, true)
-  useLectureEditor.setState({ ...snapshot, ...changes, isStored })
+function commit({ draft: changed, selected }: Snapshot, changes: Partial<EditorState>, kind: DraftChangeKind): void {
+  const { draftId, draft: before = changed } = useLectureEditor.getState()
+  const draft = changed.assignment ? withTimeOfChange(keepEarlierVersions(before, changed, kind)) : changed
+  useLectureEditor.setState({ draft, selected, ...changes, isStored: storeDraft(draftId, draft, true) })
 }

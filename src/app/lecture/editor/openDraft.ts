@@ -1,3 +1,4 @@
+import { withNewHiddenInputs } from '../../../assignments/hiddenInputs.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { LectureWithOptionalIds } from '../../../engine/lecture/lectureIds.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
@@ -5,45 +6,46 @@ import { formatErrorLines } from '../../../engine/scenario/createExpectedGotErro
 import { findById } from '../../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { findTopicOfChapter } from '../../../labs/topics.ts'
+import type { DraftListEntry } from '../../../loading/stored/readDraftList.ts'
 import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
-import { downloadFile } from '../../../ui/dom/download.ts'
+import { haveSameContent } from '../../assignments/teacher/assignmentVersions.ts'
 import { BUILT_IN_ASSIGNMENTS } from '../../assignments/teacher/builtInAssignments.ts'
+import { adoptAssignment, findDraftOfAssignment } from '../../assignments/teacher/currentAssignments.tsx'
+import { unlockAssignments } from '../../assignments/teacher/unlockAssignments.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { PREPARED_LECTURES } from '../lectureTitles.ts'
-import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from '../loadLecture.ts'
+import { findBuiltInLectureId, loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from '../loadLecture.ts'
 import { formatTitleOrUntitled, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
 import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
 import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
-import { createLectureDraft, createRandomLectureId, EMPTY_LECTURE, type LectureDraft } from './model/lectureDraft.ts'
-import { restoreOverlongFields } from './model/longTexts.ts'
+import {
+  createLectureDraft,
+  createRandomLectureId,
+  draftToLecture,
+  EMPTY_LECTURE,
+  type LectureDraft,
+} from './model/lectureDraft.ts'
+import { readLectureOfDraft, unlockDraft } from './readDraft.ts'
 
 /** The size limit of a lecture is in characters, and one character takes up to 3 bytes in UTF-8. */
 const MAX_FILE_BYTES = 3 * LECTURE_LIMITS.characters
 
-/** Loads a stored draft into the editor. If the draft is invalid, it stays in the storage and the result is false. */
+/** Loads a stored draft into the editor. Returns false if the draft cannot be read. */
 async function loadStoredDraft(id: string): Promise<boolean> {
-  const stored = readStoredDraft(id)
-  if (stored === undefined) {
-    showErrorNotice('Could not open the draft', ['The draft was deleted or damaged.'])
-    return false
-  }
-  const read = await parseLectureFileText(stored.fileText)
-  if (read.ok) {
-    const draft = createLectureDraft(restoreOverlongFields(read.lecture, stored.longTexts), stored.originalClaims)
-    showDraft(id, draft, !lectureDraftStore.isUnsaved(id))
-  } else {
-    const run = () => downloadFile('draft.json', 'application/json', stored.fileText)
-    const action = { label: 'Save the draft as a file', run }
-    showErrorNotice('Could not open the draft', formatErrorLines(read.errors), { action })
-  }
-  return read.ok
+  const lecture = await readLectureOfDraft(id)
+  if (lecture === undefined) return false
+  showDraft(id, createLectureDraft(lecture, readStoredDraft(id)?.originalClaims), !lectureDraftStore.isUnsaved(id))
+  return true
 }
 
 let stopWatchingOtherTabs: (() => void) | undefined
 
-/** Makes sure that the editor has a draft: the last one that was open, or else an empty lecture. */
+/**
+ * Makes sure that the editor has a draft: the last one that was open, or else an empty lecture. If the teacher
+ * cancels the password of that draft, shows the list of drafts instead.
+ */
 export async function ensureOpenDraft(): Promise<void> {
   stopWatchingOtherTabs?.()
   stopWatchingOtherTabs = lectureDraftStore.watchOtherTabs((id) => {
@@ -51,53 +53,81 @@ export async function ensureOpenDraft(): Promise<void> {
   })
   if (useLectureEditor.getState().draft !== undefined) return
   const id = findLastOpenDraft()
+  if (id !== undefined && !(await unlockDraft(id))) return navigateToPath('/teach')
   if (id === undefined || !(await loadStoredDraft(id))) startDraft(createDraftOfNewLecture(EMPTY_LECTURE))
 }
 
-/** Two lectures that start from the same template must not share the progress or the hand-ins of their students. */
+/** Two copies of one template must not share the progress or the hand-ins of their students, or a hidden input. */
 const createDraftOfNewLecture = (template: LectureWithOptionalIds) =>
   createLectureDraft({
-    ...template,
+    ...(template.assignment ? withNewHiddenInputs(template) : template),
     formulas: true,
     id: createRandomLectureId(template.assignment ? 'assignment' : 'lecture'),
   })
 
-/** Returns a stored draft as a lecture. If the draft is invalid, reports the reason and returns undefined. */
-export async function readLectureOfDraft(id: string): Promise<LectureDocument | undefined> {
-  const read = await parseLectureFileText(readStoredDraft(id)?.fileText ?? '')
-  if (read.ok) return read.lecture
-  showErrorNotice('Could not open the draft', formatErrorLines(read.errors))
-  return undefined
-}
-
-export async function reopenDraftInEditor(id: string): Promise<void> {
+export async function reopenDraftInEditor(listedId: string): Promise<void> {
+  const assignmentId = findById(listLectureDrafts(), listedId)?.assignmentId
+  const id = assignmentId === undefined ? listedId : await findDraftOfAssignment(assignmentId)
+  if (id === undefined) return
   if (useLectureEditor.getState().draftId === id || (await loadStoredDraft(id))) navigateToPath('/editor')
 }
 
-export function editNewDraft(draft: LectureDraft): void {
+/** Opens the current version of a teacher's own assignment in the editor. */
+export async function editAssignment(id: string): Promise<void> {
+  const draftId = await findDraftOfAssignment(id)
+  if (draftId !== undefined) await reopenDraftInEditor(draftId)
+}
+
+/** Starts an assignment that has a new ID. */
+export async function editNewAssignment(draft: LectureDraft): Promise<void> {
+  if (!(await unlockAssignments())) return
   startDraft(draft)
   navigateToPath('/editor')
 }
 
 /** Starts a different assignment with the same items. */
-export const editCopyOfAssignment = (assignment: LectureDocument): void =>
-  editNewDraft(createDraftOfNewLecture({ ...assignment, title: `Copy of ${assignment.title}` }))
+export const editCopyOfAssignment = (assignment: LectureDocument): Promise<void> =>
+  editNewAssignment(createDraftOfNewLecture({ ...assignment, title: `Copy of ${assignment.title}` }))
 
-/** Opens a copy of a lecture as a new draft. If the user has changed an earlier copy, offers to continue that draft. */
+const isTemplate = (lecture: LectureWithOptionalIds): boolean =>
+  lecture === EMPTY_LECTURE ||
+  (findById([...PREPARED_LECTURES, ...BUILT_IN_ASSIGNMENTS], lecture.id) ?? findTopicOfChapter(lecture.id ?? '')) !==
+    undefined
+
+/** Opens a lecture or an assignment in the editor. A built-in one is copied. */
 export function editLecture(lecture: LectureWithOptionalIds): void {
   if (lecture.assignment?.student_copy) {
     const lines = ['It has no answers. Open the teacher’s file of this assignment instead.']
     return void showErrorNotice('The students’ copy cannot be edited', lines, NOTICE_UNTIL_PAGE_CHANGES)
   }
-  const earlier = listLectureDrafts().find(
+  openInEditor(lecture).catch(() => showLoadErrorNotice('the draft'))
+}
+
+async function openInEditor(lecture: LectureWithOptionalIds): Promise<void> {
+  const draft = isTemplate(lecture) ? createDraftOfNewLecture(lecture) : createLectureDraft(lecture)
+  const opened = draftToLecture(draft)
+  if (draft.assignment && !isTemplate(lecture)) {
+    if (await adoptAssignment(opened)) await editAssignment(draft.id)
+    return
+  }
+  const earlier = listLectureDrafts().filter(
     ({ isEdited, title, originalTitle = title }) => isEdited && originalTitle === lecture.title,
   )
-  const isTemplate =
-    lecture === EMPTY_LECTURE ||
-    (findById([...PREPARED_LECTURES, ...BUILT_IN_ASSIGNMENTS], lecture.id) ?? findTopicOfChapter(lecture.id ?? '')) !==
-      undefined
-  editNewDraft(isTemplate ? createDraftOfNewLecture(lecture) : createLectureDraft(lecture))
-  if (earlier === undefined || lecture === EMPTY_LECTURE) return
+  if (draft.assignment) await editNewAssignment(draft)
+  else {
+    for (const { id, assignmentId } of isTemplate(lecture) ? [] : earlier) {
+      const stored = assignmentId === undefined ? await readLectureOfDraft(id) : undefined
+      if (stored && haveSameContent(stored, opened)) return reopenDraftInEditor(id)
+    }
+    const isBuiltIn = lecture === EMPTY_LECTURE || findBuiltInLectureId(lecture as LectureDocument) !== undefined
+    startDraft(draft, !isBuiltIn)
+    navigateToPath('/editor')
+  }
+  const isStarted = useLectureEditor.getState().draft?.id === draft.id
+  if (earlier[0] && lecture !== EMPTY_LECTURE && isStarted) offerEarlierDraft(earlier[0])
+}
+
+function offerEarlierDraft(earlier: DraftListEntry): void {
   const copyId = useLectureEditor.getState().draftId
   const continueEarlierDraft = async () => {
     // The new copy has no edits, so it is safe to delete. An edit would have dismissed the notice whose button calls

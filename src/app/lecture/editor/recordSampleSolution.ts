@@ -1,6 +1,6 @@
-import type { TaskAnswer } from '../../../assignments/handIn.ts'
 import type { AssignmentItem } from '../../../assignments/items.ts'
 import { loadTaskSetup, type TaskSetup } from '../../../assignments/taskSetup.ts'
+import type { TaskAnswer } from '../../../engine/lecture/handIn.ts'
 import type { TaskSolution } from '../../../engine/lecture/lectureKeyStep.ts'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
 import { isEmptyRecord } from '../../../engine/text/collections.ts'
@@ -20,8 +20,9 @@ export async function recordSampleSolution(id: string | undefined, attempt: Load
   try {
     const { draft } = useLectureEditor.getState()
     const { stop, keyStep, screen } = (draft && locateDraftItem(draft, id)) ?? {}
-    if (!stop || !keyStep?.task || !screen) throw new Error('The draft in the editor no longer has this task.')
-    const item: AssignmentItem = { id: keyStep.id, kind: 'task', points: 0, stop, keyStep, screen }
+    if (!stop || keyStep?.kind !== 'task' || !screen)
+      throw new Error('The draft in the editor no longer has this task.')
+    const item: AssignmentItem<'task'> = { id: keyStep.id, kind: 'task', points: 0, stop, keyStep, screen }
     const solution = typeof attempt === 'string' ? { at: attempt } : await readSolutionFromRun(item, attempt)
     if (editKeyStep(keyStep.id, { task: { ...keyStep.task, solution } })) navigateToPath('/editor')
   } catch (error) {
@@ -29,7 +30,7 @@ export async function recordSampleSolution(id: string | undefined, attempt: Load
   }
 }
 
-async function readSolutionFromRun(item: AssignmentItem, run: LoadedRun): Promise<TaskSolution> {
+async function readSolutionFromRun(item: AssignmentItem<'task'>, run: LoadedRun): Promise<TaskSolution> {
   const setup = await loadTaskSetup(item, { loadScenario: loadScenarioOfLectureStop })
   const { moves, settings, functions } = await readAnswerFromRun(item, run)
   const config = { ...(await findConfigChangedByFunctions(setup, functions)), ...settings }

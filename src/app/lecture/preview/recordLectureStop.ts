@@ -1,6 +1,5 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
 import { recordingStepLimit } from '../../../engine/record/recordingStepLimit.ts'
-import { remapUserActionsByEventName } from '../../../engine/run/realignActions.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { getLoadedProtocol } from '../../../narration/registry.ts'
 import { recordRunIncrementally } from '../../../store/session/recordInSlices.ts'
@@ -8,10 +7,9 @@ import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 
 /** Runs a stop's scenario without showing it. After `signal` aborts, the promise may never settle. */
 export async function recordLectureStop(source: string | Scenario, signal: AbortSignal) {
-  const loaded = await loadScenarioOfLectureStop(source, { isPreview: true })
+  const scenario = await loadScenarioOfLectureStop(source, { isPreview: true })
   signal.throwIfAborted()
-  const protocol = getLoadedProtocol(loaded.lab)
-  const { scenario } = remapUserActionsByEventName(protocol, loaded)
+  const protocol = getLoadedProtocol(scenario.lab)
   const recorder = new Recorder(protocol, scenario)
   await new Promise<void>((resolve, onError) => {
     const onProgress = (inProgress: boolean) => inProgress || resolve()

@@ -1,4 +1,3 @@
-import { isStudentCopy } from '../../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { getRunOfMainSession } from '../../../store/session/session.ts'
@@ -10,13 +9,12 @@ import { formatScreenPath } from './screenPaths.ts'
 
 /**
  * Returns the URL path of the lecture's screen that is shown. If the user has changed the screen's run or page, the path
- * ends with `viewPath`, so that a reload keeps the change. An assignment stores the change as an answer instead.
+ * ends with `viewPath`, so that a reload keeps the change. In an assignment, the change is an answer, which no URL may hold.
  */
 export function formatPathOfLectureView(viewPath: string): string | undefined {
   const { id, lecture, screen, isStudying } = useLecture.getState()
   if (lecture === undefined || screen === undefined || !isLectureScreenShown()) return undefined
-  const changedView =
-    isStudentCopy(lecture) || isViewAsWritten(findKeyStepOfScreen(lecture, screen)) ? undefined : viewPath
+  const changedView = lecture.assignment || isViewAsWritten(findKeyStepOfScreen(lecture, screen)) ? undefined : viewPath
   return formatScreenPath({ id, lecture, isStudying }, screen, changedView)
 }
 

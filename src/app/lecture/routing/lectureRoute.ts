@@ -1,38 +1,29 @@
 import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../../engine/lecture/lecture.ts'
-import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
-import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { readLectureScreenPath } from '../../../loading/readLectureScreenPath.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../../store/notices.ts'
 import { switchSteppingMode } from '../../../store/player/player.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
-import { decompressFromUrl } from '../../../store/url/urlCompression.ts'
-import type { PageRoute } from '../../../store/view.ts'
+import { mainView, type PageRoute, showPageInMainView } from '../../../store/view.ts'
+import { type OpenedCopy, openCopy, openCurrentCopy } from '../../assignments/student/openCopy.ts'
+import { CURRENT_COPY_PATH_PREFIX } from '../../assignments/student/startedAssignments.ts'
 import { readStudentId } from '../../assignments/student/studentWork.ts'
+import { adoptAssignment } from '../../assignments/teacher/currentAssignments.tsx'
+import { isOwnAssignment } from '../../assignments/teacher/isOwnAssignment.ts'
 import type { LinkOpeningError } from '../../routing/linkTarget.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import type { LecturePathOpening } from '../../routing/UrlPathOpener.ts'
 import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
-import { loadLectureOfFile } from '../lectureOfFile.ts'
 import { isInLecture, USER_LECTURE_ID, useLecture } from '../lectureStore.ts'
-import { loadBuiltInLecture, parseLectureFileText, showLectureWarnings, showNoticeOnPage } from '../loadLecture.ts'
-import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
+import { parseLectureFileText, showLectureWarnings, showNoticeOnPage } from '../loadLecture.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
+import { hasSpeakerNotes } from '../speakerNotes.ts'
 import { findUnseenQuestionScreen } from '../study/protectAnswers.ts'
 import { findScreenToContinue, startStudying } from '../study/studyLecture.ts'
 import { syncLectureWithPage } from '../syncLectureWithPage.ts'
-import { formatLecturePath } from './lectureLink.ts'
-import { findScreenOfPath, parseLecturePath } from './screenPaths.ts'
-
-const LINK_PROBLEMS = {
-  truncated: 'The link is incomplete.',
-  invalid: 'The link is damaged.',
-  tooLarge: 'The link holds too much data.',
-} as const
-
-const refuseLink = (...lines: string[]): LinkOpeningError => ({
-  title: 'Could not open the lecture in this link',
-  lines: [...lines, 'Copy the whole link again, or ask the sender for the lecture file.'],
-})
+import { LINK_TOO_LARGE_ERROR, loadLectureByName } from './loadLectureByName.ts'
+import { findScreenOfPath, parseLectureName } from './screenPaths.ts'
+import { findShareableLectureId } from './shareableLectureId.ts'
 
 /**
  * Opens a lecture's URL path. `/lecture` is the user's own lecture that is open in this tab. Shows a screen itself, and
@@ -43,34 +34,71 @@ export async function openLecturePath(
   { isCurrent, openView }: LecturePathOpening,
 ): Promise<PageRoute | LinkOpeningError | undefined> {
   syncLectureWithPage()
-  if (path.length > MAX_LINK_LENGTH) return refuseLink(LINK_PROBLEMS.tooLarge)
-  const parsed = parseLecturePath(path)
-  const { name } = parsed
-  const open = useLecture.getState()
-  const isOpen = open.id === name || (name === USER_LECTURE_ID && open.id.startsWith(`${USER_LECTURE_ID}/`))
-  const id = isOpen ? open.id : name
-  const lecture = (isOpen ? open.lecture : undefined) ?? (await loadLectureByName(name))
-  if ('lines' in lecture) return lecture
+  if (path.length > MAX_LINK_LENGTH) return LINK_TOO_LARGE_ERROR
+  const name = parseLectureName(path)
+  const found = await findLecture(name)
+  if ('lines' in found) return found
   if (!isCurrent()) return undefined
+  const { id, lecture, notifyOfVersion } = found
+  const parsed = readLectureScreenPath(path, name, lecture)
+  const openOverview = (notify: (() => void) | undefined): PageRoute => {
+    if (notify) showNoticeOnPage(notify, (page) => page?.kind === 'lecture' && page.id === id)
+    return { kind: 'lecture', id, lecture }
+  }
   const isAssignment = isStudentCopy(lecture)
   if (isAssignment && (parsed.target === undefined || readStudentId(lecture.id) === undefined))
-    return { kind: 'lecture', id, lecture }
+    return openOverview(notifyOfVersion)
   const isStudying = parsed.isStudying || isAssignment
   // An assignment shows the student's saved answer, and a link must not replace that answer.
   const changedView = isAssignment ? undefined : parsed.changedView
-  const namesScreen = (parsed.target ?? parsed.position) !== undefined
+  const namesScreen = parsed.target !== undefined
   const screen = namesScreen ? findScreenOfPath(lecture, parsed) : isStudying && findScreenToContinue(id, lecture)
-  if (!screen) {
-    if (namesScreen) showNoticeOnPage(notifyScreenMissing, (page) => page?.kind === 'lecture' && page.id === id)
-    return { kind: 'lecture', id, lecture }
-  }
+  if (!screen) return openOverview(notifyOfVersion ?? (namesScreen ? notifyScreenMissing : undefined))
   useNotices.getState().clearPageNotices()
   if (isStudying) startStudying(id, lecture)
   else useLecture.setState({ id, lecture, isStudying: false })
   if (changedView === undefined || findUnseenQuestionScreen(screen)) await showScreenOfOpenLecture(screen)
   else await showChangedScreen(screen, changedView, openView)
+  notifyOfVersion?.()
   return undefined
 }
+
+/** Every name of a students' copy leads to the current version of its assignment. */
+async function findLecture(name: string): Promise<OpenedCopy | LinkOpeningError> {
+  if (name.startsWith(CURRENT_COPY_PATH_PREFIX)) return openCurrentCopy(name.slice(CURRENT_COPY_PATH_PREFIX.length))
+  const open = useLecture.getState()
+  const isOpen = open.id === name || (name === USER_LECTURE_ID && open.id.startsWith(`${USER_LECTURE_ID}/`))
+  const id = isOpen ? open.id : name
+  const lecture = (isOpen ? open.lecture : undefined) ?? lecturesOfTab.get(name) ?? (await loadLectureByName(name))
+  if ('lines' in lecture) return lecture
+  if (isStudentCopy(lecture)) return openCopy({ id, lecture })
+  if (isOpen || !holdsPrivateText(name, lecture)) return { id, lecture }
+  if (isOwnAssignment(lecture) && !(await adoptAssignment(lecture))) return ASSIGNMENT_NOT_OPENED_ERROR
+  return { id: keepLectureInTab(lecture), lecture }
+}
+
+const ASSIGNMENT_NOT_OPENED_ERROR: LinkOpeningError = {
+  title: 'The assignment in this link was not opened',
+  lines: ['The Teach page lists your assignments.'],
+}
+
+/** The whole lectures that this tab has opened, by their URL path. The Back button then also restores their notes. */
+const lecturesOfTab = new Map<string, LectureDocument>()
+
+/** Makes a lecture the open lecture of this tab. Returns the path of its overview, which holds no notes or answer key. */
+function keepLectureInTab(lecture: LectureDocument): string {
+  // A URL that holds the lecture stays valid in the browser's history after another lecture is opened.
+  const id = findShareableLectureId(lecture)
+  if (id !== undefined) lecturesOfTab.set(id, lecture)
+  useLecture.setState({ id: id ?? USER_LECTURE_ID, lecture, screen: undefined, isActive: false })
+  return id ?? USER_LECTURE_ID
+}
+
+/** Whether the lecture of a link is more than students may see, as in a link from an earlier release. */
+const holdsPrivateText = (name: string, lecture: LectureDocument): boolean =>
+  name.startsWith(`${USER_LECTURE_ID}/`) &&
+  name !== FILE_LECTURE_NAME &&
+  (hasSpeakerNotes(lecture) || isOwnAssignment(lecture))
 
 const notifyScreenMissing = (): void =>
   void showErrorNotice(
@@ -88,37 +116,13 @@ async function showChangedScreen(screen: LectureScreen, view: string, openView: 
   if (isInLecture() && !view.includes('/all-messages')) switchSteppingMode('keySteps')
 }
 
-/** Loads the lecture that a URL names. The name of a built-in assignment leads to its students' copy. */
-export async function loadLectureByName(name: string): Promise<LectureDocument | LinkOpeningError> {
-  const [id = '', data] = name.split('/')
-  try {
-    if (name === FILE_LECTURE_NAME) return await loadLectureOfFile()
-    if (id !== USER_LECTURE_ID) {
-      const builtIn = await loadBuiltInLecture(id)
-      if (!builtIn.assignment) return builtIn
-      const { createStudentCopy } = await import('../../../assignments/studentCopy.ts')
-      return await readLinkedLecture(await createStudentCopy(builtIn, { loadScenario: loadScenarioOfLectureStop }))
-    }
-    if (data === undefined) {
-      return { title: 'This lecture is not open in this tab', lines: ['Open the lecture file or its link again.'] }
-    }
-    const unpacked = decompressFromUrl(data.replace(/^~/, ''), LECTURE_LIMITS.characters)
-    if (!unpacked.ok) return refuseLink(LINK_PROBLEMS[unpacked.reason])
-    return await readLinkedLecture(unpacked.value)
-  } catch (error) {
-    return { title: 'Could not load the lecture', lines: [thrownErrorMessage(error)], canRetry: true }
-  }
-}
-
-async function readLinkedLecture(value: unknown): Promise<LectureDocument | LinkOpeningError> {
-  const read = await parseLectureFileText(JSON.stringify(value))
-  return read.ok ? read.lecture : refuseLink(...formatErrorLines(read.errors))
-}
-
 /** Makes a lecture the open lecture of this tab, and shows its overview at the URL path `id`. */
 export function openLectureOverview(id: string, lecture: LectureDocument): void {
   syncLectureWithPage()
   useLecture.setState({ id, lecture, screen: undefined, isActive: false })
+  // Two versions of a lecture can have the same URL, and the same URL starts no navigation.
+  const { page } = mainView.getState()
+  if (page?.kind === 'lecture' && page.id === id && !isStudentCopy(lecture)) showPageInMainView({ ...page, lecture })
   navigateToPath(`/${id}`)
 }
 
@@ -127,9 +131,8 @@ export async function openLectureFile(text: string, isCurrent: () => boolean): P
   const read = await parseLectureFileText(text)
   if (!read.ok) return formatErrorLines(read.errors)
   if (!isCurrent()) return []
-  // A URL that holds the lecture stays valid in the browser's history after another lecture is opened.
-  const link = formatLecturePath(read.lecture)
-  const id = link.length <= MAX_LINK_LENGTH ? link.slice(1) : USER_LECTURE_ID
+  if (isOwnAssignment(read.lecture) && !(await adoptAssignment(read.lecture))) return []
+  const id = keepLectureInTab(read.lecture)
   openLectureOverview(id, read.lecture)
   showLectureWarnings(read.warnings, (page) => page?.kind === 'lecture' && page.id === id)
   return []

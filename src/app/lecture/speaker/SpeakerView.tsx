@@ -204,7 +204,7 @@ function Notes({ shown, lecture }: ShownLectureProps) {
   const screen = shown.position?.screen
   const summary = screen && screen.stop === undefined ? lecture?.sections[screen.section]?.summary : undefined
   const definition = shown.isChanged ? undefined : shown.keySteps[countReachedKeySteps(shown) - 1]?.definition
-  const solution = listSolutionNotes((lecture && screen && findKeyStepOfScreen(lecture, screen)) ?? {})
+  const solution = listSolutionNotes(lecture && screen && findKeyStepOfScreen(lecture, screen))
   return (
     <section className={styles.notes} aria-label="Notes" tabIndex={-1}>
       {definition?.question && (

@@ -7,6 +7,12 @@ import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { syncLectureWithPage } from '../syncLectureWithPage.ts'
 import { openSpeakerViewChannel } from './speakerChannel.ts'
 
+/** This window already has the presented lecture, so it does not unpack the copy in a link. */
+function toMirroredPath(link: string, isInLecture: boolean): string {
+  const path = new URL(link).hash.slice(1)
+  return isInLecture ? path.replace(/^\/lecture\/~[^/]*/, '/lecture') : path
+}
+
 /**
  * Makes this window show the same step as a presentation window. Returns a cleanup function.
  *
@@ -32,7 +38,7 @@ export function mirrorPresentation(windowId: string, isAhead: boolean): () => vo
     useQuestionStates.setState(shown.questions ?? {}, true)
     if (!hasMoved) return
     // Do not add a history entry, because this iframe shares its browser history with the speaker view.
-    if (link !== undefined) navigateToPath(new URL(link).hash.slice(1), { addsHistoryEntry: false })
+    if (link !== undefined) navigateToPath(toMirroredPath(link, position !== undefined), { addsHistoryEntry: false })
     else if (position !== undefined && !isAhead) void showScreenOfOpenLecture(position.screen)
   })
   channel.send({ kind: 'show', to: windowId })

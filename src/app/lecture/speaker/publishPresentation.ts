@@ -147,7 +147,7 @@ function getPresentationState(): PresentationState {
   if (lecture === undefined || screen === undefined || !isInLecture()) return state
   const title = formatLectureBreadcrumb(lecture, screen)
   // A run that the lecturer has changed has its own key steps. The lecture continues after the last of them.
-  const isTask = findKeyStepOfScreen(lecture, screen)?.task !== undefined
+  const isTask = findKeyStepOfScreen(lecture, screen)?.kind === 'task'
   if (run !== undefined && !isTask && (run.branch > 0 || lectureKeyStepsOf(run) === undefined)) {
     return { ...state, title, position: { id, screen, next: findScreenOutsideCurrentStop(lecture, screen, 1) } }
   }

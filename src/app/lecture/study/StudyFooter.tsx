@@ -1,11 +1,20 @@
 import { ArrowRight, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { useEffect } from 'react'
-import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
-import { isFailureRoundUrl, isLiveSystemPage, isStudentCopy } from '../../../engine/lecture/lecture.ts'
+import {
+  isFailureRoundUrl,
+  isLiveSystemPage,
+  isStudentCopy,
+  type LectureDocument,
+  type LectureScreen,
+  type StopKind,
+} from '../../../engine/lecture/lecture.ts'
+import { isQuestionKind } from '../../../engine/lecture/lectureKeyStep.ts'
 import { estimateStudyMinutes } from '../../../engine/lecture/studyTime.ts'
+import { useAreLiveGoalsMet } from '../../../store/liveGoals.ts'
 import { useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { IconButton } from '../../../ui/controls/IconButton.tsx'
+import { PlainHeadline } from '../../../ui/formula/PlainHeadline.tsx'
 import transport from '../../../ui/timeline/controls/PlaybackControls.module.css'
 import { useItemOnScreen } from '../../assignments/student/currentItem.ts'
 import { listStudentItems, type StudentItem } from '../../assignments/student/itemAnswers.ts'
@@ -25,6 +34,8 @@ import { ScrollDownButton } from './ScrollDownButton.tsx'
 import styles from './StudyFooter.module.css'
 import { listStudyStops, type StudyStop } from './studyStops.ts'
 
+const HAS_LAB_VIEW: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true }
+
 /** The footer of self-study mode: the step buttons, and the student's progress through the lecture. */
 export function StudyFooter() {
   const { lecture, screen } = useLecture()
@@ -41,18 +52,29 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   const isAnswerShown = usePracticeProgress(({ answers }) =>
     answers.some((answer) => problem === `/${answer.type}/${answer.seed}` && findFinalTry(answer)),
   )
-  const isOpen = stop?.practice ? !isAnswerShown : keyStep?.task ? solvedTask !== keyStep : false
-  // A stop with a task is finished only when the task is solved.
-  const isFinished = !isOpen && keyStep === stop?.beats.at(-1) && !stop?.beats.some(({ task }) => task)
+  const isLive = isLiveSystemPage(stop?.page)
+  const isRunningLive = isLive && !isFailureRoundUrl(String(keyStep?.at))
+  // While the screen loads, the goals may be those of the previous system.
+  const isLoading = useLecture((state) => state.isLoading)
+  const hasOpenGoals = useAreLiveGoalsMet((areMet) => isRunningLive && (isLoading || !areMet))
+  const kind = keyStep?.kind ?? 'plain'
+  const isOpen = {
+    plain: hasOpenGoals,
+    question: hasOpenGoals,
+    answer: hasOpenGoals,
+    task: solvedTask !== keyStep,
+    problem: !isAnswerShown,
+  }[kind]
+  // A stop with tasks is finished only when all of them are solved.
+  const isFinished = !isOpen && keyStep === stop?.beats.at(-1) && !stop?.beats.some((other) => other.kind === 'task')
   // biome-ignore lint/correctness/useExhaustiveDependencies: each new stop must be recorded
   useEffect(() => recordCurrentStop(isFinished), [stop, isFinished])
-  const isLive = isLiveSystemPage(stop?.page)
-  const question = keyStep?.choices && findQuestionOfScreen(lecture, screen)
+  const question = isQuestionKind(kind) ? findQuestionOfScreen(lecture, screen) : undefined
   const isUnanswered = useQuestionStates(
     (states) => question !== undefined && getQuestionState(question, states).picked === undefined,
   )
   const item = useItemOnScreen()
-  const isQuiet = item ? !isItemDone(item) : isOpen || isUnanswered
+  const isQuiet = item ? !isItemDone(item) : question ? isUnanswered : isOpen
   const items = isStudentCopy(lecture) ? listStudentItems(lecture, readStudentId(lecture.id) ?? '') : undefined
   const progress = useOpenLectureProgress()
   const finished = items ? listAnsweredStops(items) : (progress?.finished ?? [])
@@ -62,7 +84,12 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
       className={styles.footer}
       aria-label={items ? 'Assignment navigation' : 'Chapter navigation'}
       data-study-screen={`${index + 1}.${screen.keyStep}`}
+      data-keeps-focus
     >
+      {/* A problem has no narration, and it does not take the focus from this footer. */}
+      <p className="visually-hidden" aria-live="polite">
+        {stop?.practice && keyStep && <PlainHeadline claim={keyStep.claim} />}
+      </p>
       <div className={transport.transport}>
         <IconButton
           className={transport.button}
@@ -75,12 +102,12 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
         </IconButton>
         <IconButton
           className={transport.button}
-          label={isLive ? 'Pause or resume' : keyStep?.task ? 'Play to the end' : 'Replay this step'}
+          label={isLive ? 'Pause or resume' : kind === 'task' ? 'Play to the end' : 'Replay this step'}
           shortcut="Space"
           disabled={stop?.scenario === undefined && !isLive}
           onClick={() => runStepKey(' ')}
         >
-          {isLive && !isFailureRoundUrl(String(keyStep?.at)) ? (
+          {isRunningLive ? (
             <Pause size={14} fill="currentColor" />
           ) : (
             <Play size={14} fill="currentColor" className={transport.triangle} />
@@ -122,7 +149,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
       <Button
         weight="quiet"
         className={styles.lab}
-        disabled={!items && stop?.text}
+        disabled={!items && stop && !HAS_LAB_VIEW[stop.kind]}
         onClick={items ? openOverviewOfStudiedLecture : openStudiedStopInLab}
       >
         {items ? 'All items' : 'Open in the lab'}

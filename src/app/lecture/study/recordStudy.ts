@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { create } from 'zustand'
-import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { LectureDocument, LectureStop } from '../../../engine/lecture/lecture.ts'
+import type { LectureKeyStep, TaskKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { requestPersistentStorage } from '../../../store/drafts/browserStorage.ts'
 import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
@@ -37,12 +37,14 @@ export function useOpenLectureProgress(): LectureStudyProgress | undefined {
 }
 
 /** Changes the progress of the open lecture. A lecture that is presented or previewed records nothing, nor does an assignment. */
-function record(change: (progress: LectureProgressChange, stopId: string) => Partial<LectureProgressChange>): void {
+function record(
+  change: (progress: LectureProgressChange, stopId: string, stop: LectureStop) => Partial<LectureProgressChange>,
+): void {
   const { id, lecture, screen } = useLecture.getState()
   const stop = lecture && screen && findLectureStopOfScreen(lecture, screen)
   const { isStudying, isAssignment } = useCurrentLectureStopStore.getState()
   if (!isStudying || isAssignment || lecture === undefined || stop === undefined) return
-  updateLectureStudyProgress(toStudiedLecture(id, lecture), (progress) => change(progress, stop.id))
+  updateLectureStudyProgress(toStudiedLecture(id, lecture), (progress) => change(progress, stop.id, stop))
 }
 
 export const recordCurrentStop = (isFinished: boolean): void =>
@@ -70,7 +72,16 @@ export const recordStudiedAnswer = (question: LectureQuestion, choice: string): 
 /** The task that was solved last. */
 export const useSolvedTask = create<{ readonly keyStep?: LectureKeyStep }>()(() => ({}))
 
+/** Records the task on screen as solved. Its stop is finished once all the stop's tasks are solved. */
 export function recordSolvedTask(): void {
-  useSolvedTask.setState({ keyStep: useCurrentLectureStopStore.getState().task })
-  recordCurrentStop(true)
+  const { task } = useCurrentLectureStopStore.getState()
+  useSolvedTask.setState({ keyStep: task })
+  record(({ finished, solvedTasks = [] }, current, { beats }) => {
+    const tasks = beats.filter((keyStep) => keyStep.kind === 'task')
+    const formatName = (keyStep: TaskKeyStep) => `${current}/${tasks.indexOf(keyStep) + 1}`
+    const solved = distinctItems([...solvedTasks, ...(task ? [formatName(task)] : [])])
+    return tasks.every((keyStep) => solved.includes(formatName(keyStep)))
+      ? { current, finished: distinctItems([...finished, current]) }
+      : { current, solvedTasks: solved }
+  })
 }

@@ -1,4 +1,5 @@
 import type { LectureDocument, LectureScreen, LectureStop } from '../../../engine/lecture/lecture.ts'
+import type { LectureKeyStep, QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findStudiedAnswer, type LectureStudyProgress } from '../../progress/lectureProgress.ts'
 
 export interface StudyStop {
@@ -19,10 +20,23 @@ export type StudiedAnswer = ReturnType<typeof listStudiedAnswers>[number]
 /** Lists the student's first answers in the order of the lecture. A choice that the author has changed is omitted. */
 export function listStudiedAnswers(stops: readonly StudyStop[], progress: LectureStudyProgress | undefined) {
   return stops.flatMap(({ stop, screen }, i) =>
-    stop.beats.flatMap(({ id, claim, choices = [] }) =>
-      choices
-        .filter(({ text }) => text === findStudiedAnswer(progress, { id, claim })?.choice)
-        .map((chosen) => ({ stopNumber: i + 1, screen, title: stop.title, claim, choices, chosen })),
-    ),
+    stop.beats.flatMap((keyStep) => {
+      const choices = listChoicesToReview(keyStep)
+      return choices
+        .filter(({ text }) => text === findStudiedAnswer(progress, keyStep)?.choice)
+        .map((chosen) => ({ stopNumber: i + 1, screen, title: stop.title, claim: keyStep.claim, choices, chosen }))
+    }),
   )
+}
+
+function listChoicesToReview(keyStep: LectureKeyStep): readonly QuestionChoice[] {
+  switch (keyStep.kind) {
+    case 'question':
+      return keyStep.choices
+    case 'plain':
+    case 'answer':
+    case 'task':
+    case 'problem':
+      return []
+  }
 }

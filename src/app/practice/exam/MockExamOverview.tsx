@@ -6,7 +6,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { ExportChoices } from '../../export/ExportChoices.tsx'
 import { createWorksheetChoices } from '../export/problemExportChoices.ts'
 import type { MockExamProgress } from '../practiceProgress.ts'
-import { restartMockExam } from '../practiceStore.ts'
+import { restartMockExam, submitMockExam } from '../practiceStore.ts'
 import { ExamProblemNumber } from './ExamProblemNumber.tsx'
 import type { ExamProblemStatus } from './examStatus.ts'
 import styles from './MockExam.module.css'
@@ -15,17 +15,19 @@ import { StudyLink } from './StudyLink.tsx'
 
 const TITLE = 'Mock exam'
 
+const isDone = ({ status }: ExamProblemStatus): boolean => status === 'answered' || status === 'correct'
+
 interface Props {
   readonly exam: MockExamProgress
   readonly problems: readonly ExamProblemStatus[]
-  onChange(changed: Partial<MockExamProgress>): void
+  onOpen(index: number): void
 }
 
 /** The list of an exam's problems. It is the exam's cover, the last check before submitting, and the results. */
-export function MockExamOverview({ exam: { path, entries, isSubmitted }, problems, onChange }: Props) {
+export function MockExamOverview({ exam: { path, entries, isSubmitted }, problems, onOpen }: Props) {
   const isStarted = isSubmitted || entries.length > 0
-  const firstOpen = problems.findIndex(({ status }) => status === 'unanswered' || status === 'incorrect')
-  const doneCount = problems.filter(({ status }) => status === 'answered' || status === 'correct').length
+  const firstOpen = problems.findIndex((problem) => !isDone(problem))
+  const doneCount = problems.filter(isDone).length
   const total = formatCount(problems.length, 'problem')
   const createWorksheet = (): Worksheet => {
     const printed = problems.map(({ type, problem }, index) => ({
@@ -48,23 +50,22 @@ export function MockExamOverview({ exam: { path, entries, isSubmitted }, problem
       </p>
       <div className={styles.actions}>
         {(isSubmitted || firstOpen >= 0) && (
-          <Button weight="solid" onClick={() => onChange({ position: Math.max(0, firstOpen) })}>
+          <Button weight="solid" onClick={() => onOpen(Math.max(0, firstOpen))}>
             {isSubmitted ? 'Review answers' : isStarted ? 'Continue' : 'Start exam'}
           </Button>
         )}
         {isStarted && !isSubmitted && (
-          <Button weight={firstOpen < 0 ? 'solid' : 'plain'} onClick={() => onChange({ isSubmitted: true })}>
+          <Button weight={firstOpen < 0 ? 'solid' : 'plain'} onClick={() => submitMockExam(path)}>
             Submit exam
           </Button>
         )}
         <a href={`#${MOCK_EXAM_PATH}`}>New exam</a>
-        {/* This button comes last, so that a double click on "Submit exam" cannot reach it. */}
         {isSubmitted && <Button onClick={() => restartMockExam(path)}>Take the exam again</Button>}
       </div>
       <ol className={styles.problems}>
         {problems.map(({ type, status, summary }, index) => (
           <li key={index}>
-            <button type="button" onClick={() => onChange({ position: index })}>
+            <button type="button" onClick={() => onOpen(index)}>
               <ExamProblemNumber index={index} status={status} />
               <span>
                 {type.topic}: {type.title}

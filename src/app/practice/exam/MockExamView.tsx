@@ -1,52 +1,59 @@
+import { withEntry } from '../../../problems/entries.ts'
 import { withoutProblemHints } from '../../../problems/hints.ts'
-import { parseStudentAnswers } from '../../../problems/marking.ts'
-import type { MockExamProblem } from '../../../problems/mockExam.ts'
+import { formatExamPositionPath, type MockExamProblem } from '../../../problems/mockExam.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { navigateToPath } from '../../routing/openPath.ts'
 import { AnswerForm } from '../AnswerForm.tsx'
 import { GradedPracticeAnswer } from '../GradedPracticeAnswer.tsx'
 import { ProblemSheet } from '../ProblemSheet.tsx'
-import { findMockExamProgress, type MockExamProgress, withMockExamProgress } from '../practiceProgress.ts'
-import { savePracticeAnswer, updatePracticeProgress, usePracticeProgress } from '../practiceStore.ts'
+import { findMockExamProgress, withMockExamProgress } from '../practiceProgress.ts'
+import { savePracticeAnswer, usePracticeProgress } from '../practiceStore.ts'
 import { ExamProblemNumber } from './ExamProblemNumber.tsx'
 import { computeExamProblemStatuses } from './examStatus.ts'
 import styles from './MockExam.module.css'
 import { MockExamOverview } from './MockExamOverview.tsx'
 import { StudyLink } from './StudyLink.tsx'
 
-/** An exam's overview, or one of its problems. The position is stored and not in the URL, which a class shares. */
-export function MockExamView({ path, problems }: { path: string; problems: readonly MockExamProblem[] }) {
+interface Props {
+  readonly path: string
+  readonly problems: readonly MockExamProblem[]
+  /** The index of the open problem. Without it, the overview is open. */
+  readonly position: number | undefined
+}
+
+/** An exam's overview, or one of its problems. Each has its own URL, so the browser's Back stays inside the exam. */
+export function MockExamView({ path, problems, position = -1 }: Props) {
   const exam = findMockExamProgress(usePracticeProgress(), path)
-  const { entries, isSubmitted, position = -1 } = exam
+  const { entries, isSubmitted } = exam
   const statuses = computeExamProblemStatuses(problems, exam)
-  const change = (changed: Partial<MockExamProgress>) =>
-    updatePracticeProgress((progress) => withMockExamProgress(progress, path, changed))
+  const open = (index?: number) => navigateToPath(formatExamPositionPath(path, index))
   const current = problems[position]
-  if (!current) return <MockExamOverview key={String(isSubmitted)} exam={exam} problems={statuses} onChange={change} />
+  if (!current) return <MockExamOverview key={String(isSubmitted)} exam={exam} problems={statuses} onOpen={open} />
 
   const problem = isSubmitted ? current.problem : withoutProblemHints(current.problem)
   const overviewLabel = isSubmitted ? 'Results' : 'Overview'
   const isLast = position === problems.length - 1
   const nextLabel = isLast ? `Go to the ${overviewLabel.toLowerCase()}` : 'Next problem'
-  const openNext = () => change({ position: isLast ? undefined : position + 1 })
-  const saveEntries = (changed: string[]) =>
+  const openNext = () => open(isLast ? undefined : position + 1)
+  const saveEntry = (index: number, text: string) =>
     savePracticeAnswer((progress) => {
-      // Another tab may have answered other problems since this render.
+      // Another tab may have answered other parts or problems since this render.
       const stored = findMockExamProgress(progress, path).entries
       return withMockExamProgress(progress, path, {
-        entries: problems.map((_, i) => (i === position ? changed : (stored[i] ?? []))),
+        entries: problems.map((_, i) => (i === position ? withEntry(stored[i], index, text) : (stored[i] ?? []))),
       })
     })
   return (
     <>
       <nav className={styles.bar} aria-label="Exam problems">
-        <Button onClick={() => change({ position: undefined })}>{overviewLabel}</Button>
+        <Button onClick={() => open()}>{overviewLabel}</Button>
         {statuses.map(({ status }, index) => (
           <button
             key={index}
             type="button"
             aria-label={`Problem ${index + 1}: ${status}`}
             aria-current={index === position ? 'step' : undefined}
-            onClick={() => change({ position: index })}
+            onClick={() => open(index)}
           >
             <ExamProblemNumber index={index} status={status} />
           </button>
@@ -59,7 +66,7 @@ export function MockExamView({ path, problems }: { path: string; problems: reado
         gradedEntries={isSubmitted ? (entries[position] ?? []) : undefined}
       >
         {isSubmitted ? (
-          <GradedPracticeAnswer problem={problem} values={parseStudentAnswers(problem, entries[position])}>
+          <GradedPracticeAnswer problem={problem} entries={entries[position]}>
             <Button weight="solid" onClick={openNext}>
               {nextLabel}
             </Button>
@@ -71,7 +78,7 @@ export function MockExamView({ path, problems }: { path: string; problems: reado
             draft={entries[position]}
             submitLabel={nextLabel}
             allowsEmptyEntries
-            onChange={saveEntries}
+            onEntryChange={saveEntry}
             onSubmit={openNext}
           />
         )}

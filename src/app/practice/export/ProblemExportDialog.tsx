@@ -2,16 +2,19 @@ import { type ReactElement, useId, useState } from 'react'
 import { findById } from '../../../engine/text/collections.ts'
 import { parsePastedInteger } from '../../../engine/text/pastedList.ts'
 import {
+  chooseSecretSeed,
   formatProblemExportTitle,
   MAX_PROBLEM_EXPORT_SEED,
   maxVariantsPerProblemType,
 } from '../../../problems/export/variants.ts'
 import { PROBLEM_TYPES } from '../../../problems/problemTypes.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
 import fieldStyles from '../../../ui/controls/Field.module.css'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { Dialog } from '../../dialogs/Dialog.tsx'
 import { ExportChoices } from '../../export/ExportChoices.tsx'
+import { readLastWorksheet, saveLastWorksheet } from './lastWorksheet.ts'
 import styles from './ProblemExportDialog.module.css'
 import { createProblemExportChoices } from './problemExportChoices.ts'
 
@@ -22,15 +25,16 @@ const TYPE_LABELS = {
   ...Object.fromEntries(PROBLEM_TYPES.map(({ id, topic, title }) => [id, `${topic}: ${title}`])),
 } as Readonly<Record<string, string>>
 
-/** Returns a seed with ten digits, which are too many to try on the Practice page. */
-const chooseSecretSeed = (): string => String(1e9 + (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0))
-
 /** A dialog that exports variants of one problem type, or of all types. */
 export function ProblemExportDialog(): ReactElement {
   const [format, setFormat] = useState<keyof typeof FORMAT_LABELS>('html')
-  const [typeId, setTypeId] = useState('all')
-  const [countText, setCountText] = useState('10')
-  const [seedText, setSeedText] = useState(chooseSecretSeed)
+  const [last] = useState(readLastWorksheet)
+  const [typeId, setTypeId] = useState(last?.typeId ?? 'all')
+  const [countText, setCountText] = useState(last?.countText ?? '10')
+  const worksheetSeed = useState(() => last?.seedText ?? String(chooseSecretSeed()))
+  // A quiz has its own seed, because students can read the seed of a worksheet.
+  const quizSeed = useState(() => String(chooseSecretSeed()))
+  const [seedText, setSeedText] = format === 'html' ? worksheetSeed : quizSeed
   const openType = findById(PROBLEM_TYPES, typeId)
   const types = openType ? [openType] : PROBLEM_TYPES
   const count = parseInteger(countText, 1, maxVariantsPerProblemType(types.length))
@@ -39,7 +43,9 @@ export function ProblemExportDialog(): ReactElement {
     <Dialog title="Export problems">
       <ExportChoices
         title={formatProblemExportTitle(types)}
-        choices={createProblemExportChoices(format, { types, count: count.value, firstSeed: firstSeed.value })}
+        choices={createProblemExportChoices(format, { types, count: count.value, firstSeed: firstSeed.value }, () =>
+          saveLastWorksheet({ typeId, countText, seedText }),
+        )}
         isDisabled={count.error !== undefined || firstSeed.error !== undefined}
       >
         <div className={styles.fields}>
@@ -61,11 +67,20 @@ export function ProblemExportDialog(): ReactElement {
           />
           <IntegerField
             label="First seed"
-            help="The same seed always gives the same problem. The default is random, so that students cannot guess it."
+            help={
+              format === 'html' && seedText === last?.seedText
+                ? 'This is the seed of your last worksheet, so that its answer key fits.'
+                : format === 'html'
+                  ? 'The same seed always gives the same problems. Both sheets show it, and it leads to the answers.'
+                  : 'The same seed always gives the same problems. The default is random, so that students cannot guess it.'
+            }
             text={seedText}
             error={firstSeed.error}
             onChange={setSeedText}
           />
+          <Button className={styles.newSeed} onClick={() => setSeedText(String(chooseSecretSeed()))}>
+            New seed
+          </Button>
         </div>
       </ExportChoices>
     </Dialog>

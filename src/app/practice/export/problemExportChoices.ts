@@ -37,8 +37,12 @@ async function printWorksheet(html: string): Promise<void> {
   frameWindow.print()
 }
 
-/** Returns the rows of the export dialog for one format. */
-export function createProblemExportChoices(format: QuizFormatName, request: ProblemVariantsRequest): ExportChoice[] {
+/** Returns the rows of the export dialog for one format. `onWorksheet` runs when a worksheet or its key is exported. */
+export function createProblemExportChoices(
+  format: QuizFormatName,
+  request: ProblemVariantsRequest,
+  onWorksheet: () => void,
+): ExportChoice[] {
   const { extension, mediaType, write } = QUIZ_FORMATS[format]
   const generate = (progress: ProgressReporter): Promise<ProblemVariants[]> =>
     generateProblemVariants(request, progress.report)
@@ -56,7 +60,11 @@ export function createProblemExportChoices(format: QuizFormatName, request: Prob
     const hint = 'A quiz that gives each student a random variant. Only a completely correct answer gets the point.'
     return [{ name: 'QTI 1.2', hint, formats: [createDownload('Download zip')] }]
   }
-  return createWorksheetChoices(async (progress) => createWorksheetOfVariants(await generate(progress)))
+  return createWorksheetChoices(async (progress) => {
+    const groups = await generate(progress)
+    onWorksheet()
+    return createWorksheetOfVariants(groups)
+  })
 }
 
 const WORKSHEET_FILES = [

@@ -1,9 +1,11 @@
 // Finds mistakes in a job's files before the job starts, because they can make it fail with a misleading message.
 
+import { isUtf8 } from 'node:buffer'
 import { basename, join, relative, resolve } from 'node:path'
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js'
 import { distinctItems, namesOfItems, withoutItem } from '../../../engine/text/collections.ts'
-import { decodeTextFile } from '../../../engine/text/decode.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { NOT_UTF8_TEXT } from '../../../loading/decodeText.ts'
 import { findHeaderSkip, ONLY_FIRST_SPLIT } from '../../../protocols/mapreduce/streaming/splitHeader.ts'
 import type { FileShippedToTasks, StreamingJob } from '../../../protocols/mapreduce/streaming/streamingJob.ts'
 import { isPythonScript, linesOfPythonCode } from '../../../protocols/python/python2.ts'
@@ -13,37 +15,25 @@ import type { StreamingInputFile } from './inputPaths.ts'
 import { readBytesOfSplit, type StreamingSplit } from './splitReader.ts'
 import { normalizeTaskPath, wordsOfCommand } from './workspace.ts'
 
-/** Returns one warning for each kind of input file that is not UTF-8 text. Reads only the start of each file. */
+/** Returns one warning for the input files that are not UTF-8 text. Reads only the start of each file. */
 export async function findInputEncodingWarnings(
   files: readonly StreamingInputFile[],
   folder: string,
 ): Promise<string[]> {
-  const problems = new Map<string, { name: string; others: number }>()
+  const names: string[] = []
   for (const [file, { path, size }] of files.entries()) {
     for await (const start of readBytesOfSplit({ path, file, offset: 0, length: size }, () => {})) {
-      const problem = describeEncoding(start)
-      if (problem === undefined) break
-      const first = problems.get(problem)
-      if (first === undefined) problems.set(problem, { name: withForwardSlashes(relative(folder, path)), others: 0 })
-      else first.others++
+      // The sample may end in the middle of a character, so cut it after its last ASCII byte.
+      const sample = start.subarray(0, start.findLastIndex((byte) => byte < 0x80) + 1)
+      if (!isUtf8(sample) || sample.includes(0)) names.push(withForwardSlashes(relative(folder, path)))
       break
     }
   }
-  return [...problems].map(([problem, { name, others }]) => {
-    const more = others === 0 ? '' : ` The same applies to ${formatCount(others, 'other input file')}.`
-    return `The input file ${name} ${problem}. Hadoop expects UTF-8 and converts nothing, so the job can give wrong results. Save the data as UTF-8 text.${more}`
-  })
-}
-
-/** Describes why the start of a file is not UTF-8 text. Returns undefined if it is valid UTF-8. */
-function describeEncoding(start: Buffer): string | undefined {
-  // The sample may end in the middle of a UTF-8 character, so cut it after its last ASCII byte. Do not cut a sample
-  // with NUL bytes, because it may be UTF-16.
-  const end = start.includes(0) ? start.length : start.findLastIndex((byte) => byte < 0x80) + 1
-  const decoded = decodeTextFile(start.subarray(0, end))
-  if (!decoded.ok) return decoded.why
-  if (decoded.encoding === 'UTF-16') return 'is encoded in UTF-16'
-  return decoded.note === undefined ? undefined : 'is not valid UTF-8'
+  if (names.length === 0) return []
+  const more = names.length === 1 ? '' : ` The same applies to ${formatCount(names.length - 1, 'other input file')}.`
+  return [
+    `The input file ${names[0]} ${NOT_UTF8_TEXT}. Hadoop converts nothing, so the job can give wrong results.${more}`,
+  ]
 }
 
 /** Reads only the mapper's source. The page runs the mapper again, but outside the sandbox that can have side effects. */
@@ -82,8 +72,7 @@ export function findScriptWarnings(job: StreamingJob, files: readonly FileShippe
     const bytes = readStartOfFile(resolve(folder, path))
     const source = bytes.toString()
     const command = commands.find((words) => words.includes(name))
-    const decoded = decodeTextFile(bytes)
-    if (decoded.ok && decoded.encoding === 'UTF-16' && (command !== undefined || bytes[0] === 0xff))
+    if (getBOMEncoding(bytes)?.startsWith('utf-16'))
       return `${path} is encoded in UTF-16, which most programs cannot read. Save the file as UTF-8.`
     const interpreter = command?.slice(0, command.indexOf(name)).findLast((word) => !word.startsWith('-'))
     const isShellScript =

@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs'
 import { basename, join, parse, resolve, sep } from 'node:path'
 import { distinctItems } from '../../../engine/text/collections.ts'
-import { InputError } from '../../portable/inputError.ts'
+import { InputError } from '../../../library/inputError.ts'
 
 export interface StreamingInputFile {
   readonly path: string

@@ -1,6 +1,6 @@
 import { lstatSync, mkdirSync, renameSync, rmdirSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join, toNamespacedPath } from 'node:path'
-import { InputError } from '../../portable/inputError.ts'
+import { InputError } from '../../../library/inputError.ts'
 import { runAndWrapWriteErrors } from './byteBuffer.ts'
 
 export const formatOutputPartFileName = (task: number): string => `part-${String(task).padStart(5, '0')}`

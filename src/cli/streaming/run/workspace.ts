@@ -14,13 +14,13 @@ import {
 import { tmpdir } from 'node:os'
 import { basename, dirname, isAbsolute, join, normalize, resolve, sep } from 'node:path'
 import { distinctItems, findByName, maxOverItems } from '../../../engine/text/collections.ts'
+import { InputError } from '../../../library/inputError.ts'
 import type {
   FileShippedToTasks,
   StreamingCommand,
   StreamingJob,
 } from '../../../protocols/mapreduce/streaming/streamingJob.ts'
 import { isWindows, withForwardSlashes } from '../../platform.ts'
-import { InputError } from '../../portable/inputError.ts'
 import { runAndWrapWriteErrors } from './byteBuffer.ts'
 import { findTaskProgram, isRegularFile } from './findProgram.ts'
 

@@ -1,3 +1,4 @@
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type { ChordOperation } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -18,7 +19,7 @@ import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
 import { OTHER_ACTIONS_TOGGLE } from '../model/ringToggles.ts'
-import type { ChordFrame, ChordScenario } from '../typedRun.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordActionBar.module.css'
 
 const ROUTING_OPTIONS = [

@@ -1,5 +1,6 @@
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
-import type { ChordFrame, ChordScenario } from '../typedRun.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './HopCountHistogram.module.css'
 
 /** The axis has the same length for all but the largest rings, so that the bars visibly move as a ring grows. */

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { World } from '../../../engine/kernel/world.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../protocols/chord/virtualNodes.ts'
 import { sumOfField } from '../../../protocols/collections.ts'
@@ -11,7 +12,6 @@ import {
   listPhysicalMachinesOnRing,
   type PhysicalMachineOnRing,
 } from '../layout/virtualNodeMachines.ts'
-import type { ChordScenario } from '../typedRun.ts'
 import styles from './KeysPerMachineChart.module.css'
 
 /** With more machines than this, only the most and the least loaded machines get a bar. */

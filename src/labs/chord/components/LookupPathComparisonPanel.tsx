@@ -1,3 +1,4 @@
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import type { VisibleLookupPaths } from '../model/lookupComparison.ts'
@@ -8,7 +9,7 @@ import {
   type SameKeyLookupPair,
 } from '../model/lookupComparison.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
-import type { ChordFrame, ChordScenario } from '../typedRun.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './LookupPathComparisonPanel.module.css'
 import { MeanHopsPlot } from './MeanHopsPlot.tsx'
 import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'

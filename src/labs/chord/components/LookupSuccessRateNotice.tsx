@@ -1,12 +1,13 @@
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { ChordLookupStatistics } from '../../../protocols/chord/checks/lookupStatistics.ts'
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import { formatRingCount, formatRingMembers } from '../model/ringCycles.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
-import type { ChordFrame, ChordScenario } from '../typedRun.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './LookupSuccessRateNotice.module.css'
 
 /** The largest fraction of failed nodes that the experiment accepts. */

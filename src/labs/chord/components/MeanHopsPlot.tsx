@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
 import { ChartSvg } from '../../../ui/chart/ChartSvg.tsx'
@@ -9,7 +10,7 @@ import { layOutChart } from '../../../ui/chart/layOutChart.ts'
 import { CURRENT_THEME_CHART_PALETTE } from '../../../ui/chart/palette.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
-import type { ChordFrame, ChordScenario } from '../typedRun.ts'
+import type { ChordFrame } from '../typedRun.ts'
 import styles from './MeanHopsPlot.module.css'
 
 const SIZE = {

@@ -1,5 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type {
   ChordMaintenanceProcedure,
   ChordOperation,
@@ -12,7 +13,6 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { mainView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
-import type { ChordScenario } from '../typedRun.ts'
 
 const HINTS = {
   crash: 'Stop the node without warning its neighbors',

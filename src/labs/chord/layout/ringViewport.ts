@@ -1,5 +1,4 @@
-import { type Camera, type PixelBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
-import { DEFAULT_CAMERA } from '../../../scene/graphics/defaultCamera.ts'
+import { type Camera, DEFAULT_CAMERA, type PixelBounds, viewportBounds } from '../../../scene/graphics/camera.ts'
 import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
 import { selectNodesToLabelOnRing } from '../../dht/ring/ringLabels.ts'

@@ -1,8 +1,9 @@
 import { type ChordLookupStatistics, measureChordLookups } from '../../../protocols/chord/checks/lookupStatistics.ts'
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type { ChordRoutingMethod } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { getOrCompute } from '../../../protocols/collections.ts'
-import type { ChordFrame, ChordScenario } from '../typedRun.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 /** Cached per frame, because several components show the same statistics. */
 const cache = new WeakMap<ChordFrame, Map<ChordRoutingMethod, ChordLookupStatistics | undefined>>()

@@ -1,8 +1,8 @@
 import { groups } from 'd3-array'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
 import { formatKeysBriefly } from '../../../problems/chord/ringText.ts'
+import type { ChordActionInput } from '../../../protocols/chord/config.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { isLiveRingStatus, listStoredRingKeys, type RingSnapshot } from './ringSnapshot.ts'
 
@@ -26,7 +26,7 @@ export function createActionsToChangeNodeId(
   { ids, statuses }: RingSnapshot,
   id: DhtId,
   newId: DhtId,
-): ScenarioAction[] {
+): ChordActionInput[] {
   const members = ids.filter((_, i) => statuses[i] === 'member')
   const before = members.findLast((member) => member < newId) ?? members.at(-1) ?? id
   return [

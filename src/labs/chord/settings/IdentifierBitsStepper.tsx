@@ -1,5 +1,5 @@
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import type { ChordScenario } from '../typedRun.ts'
 import { editChordScenario } from '../typedRun.ts'
 import { MAX_CUSTOM_RING_ID_BITS, minRingIdentifierBits, resizeRingIdSpace } from './customRing.ts'
 

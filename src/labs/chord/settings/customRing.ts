@@ -2,11 +2,11 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import { parsePastedIntegers } from '../../../engine/text/pastedList.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import { listNamedIdentifiers, withIdentifierBits } from '../../../protocols/dht/hashedNames.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { minIdentifierBits } from '../../dht/minIdentifierBits.ts'
-import type { ChordScenario } from '../typedRun.ts'
 
 export const MAX_CUSTOM_RING_ID_BITS = 32
 /**

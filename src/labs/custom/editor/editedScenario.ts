@@ -4,7 +4,7 @@ import { type Scenario, type ScenarioAction, toScenarioDocument } from '../../..
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
 import { loadProtocolModule, validateProtocolInvariants } from '../../../protocols/custom/runtime/protocolSandbox.ts'
-import type { CustomProtocolScenario } from '../typedRun.ts'
+import type { CustomScenario } from '../../../protocols/custom/state.ts'
 
 /**
  * Returns the scenario with other code, and without the parts that no longer fit, such as an action for a removed node.
@@ -16,7 +16,7 @@ export function withReplacedProtocolCode(scenario: Scenario, source: string): Sc
   const { beats, ...rest } = toScenarioDocument(scenario)
   const edited = {
     ...rest,
-    config: { ...(scenario as CustomProtocolScenario).config, source },
+    config: { ...(scenario as CustomScenario).config, source },
     summary: '',
     expect: [],
     // The headline of a key step may be false for the new code. The player replaces these headlines only in an edited

@@ -1,16 +1,16 @@
 import { create } from 'zustand'
 import { persist } from 'zustand/middleware'
+import type { CustomScenario } from '../../../protocols/custom/state.ts'
 import { createPersistOptions } from '../../../store/drafts/persistOptions.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from '../../../store/session/openRun.ts'
 import { getRunOfMainSession, useSession } from '../../../store/session/session.ts'
 import { canShowCodeEditor, useView } from '../../../store/view.ts'
 import { customProtocolLabContents } from '../contents.ts'
-import type { CustomProtocolScenario } from '../typedRun.ts'
 import { useProtocolEditorState } from './editorState.ts'
 
 export const protocolSourceOf = (scenarioOrFrame: { readonly config: unknown }): string =>
-  (scenarioOrFrame as CustomProtocolScenario).config.source
+  (scenarioOrFrame as CustomScenario).config.source
 
 /** Returns the name of the built-in scenario that a run comes from, or '' if there is none. */
 export const protocolExampleNameOf = (run: SessionSnapshot | undefined): string =>

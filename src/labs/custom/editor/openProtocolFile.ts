@@ -1,5 +1,6 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
+import { loadProtocolFileText } from '../../../loading/protocolCode.ts'
 import { CUSTOM_PROTOCOL_LIMITS } from '../../../protocols/custom/runtime/limits.ts'
 import { loadBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
 import type { FallbackScenarioForCodeError } from '../../lab.ts'
@@ -18,8 +19,7 @@ export async function openProtocolFile(name: string, content: string): Promise<r
   const example = customProtocolLabContents.blankScenario
   const blank = await loadBuiltInScenario(example)
   if (!blank.ok) return blank.lines
-  // Convert the line endings now, as the editor would at the first edit, so that the text does not change later.
-  const text = content.replace(/\r\n?/g, '\n')
+  const text = loadProtocolFileText(content)
   const runSource = protocolSourceOf(blank.scenario)
   openProtocolDraft(
     listProtocolDrafts().find((draft) => draft.text === text) ??

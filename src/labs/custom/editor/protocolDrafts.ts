@@ -1,6 +1,6 @@
 import * as v from 'valibot'
 import { descendingBy } from '../../../engine/text/collections.ts'
-import { upgradeReleasedExample } from '../../../narration/custom/story/releasedExamples.ts'
+import { loadProtocolDraft } from '../../../loading/protocolCode.ts'
 import { createDraftId, DraftStore } from '../../../store/drafts/DraftStore.ts'
 
 const draftSchema = v.object({
@@ -24,11 +24,9 @@ const draftSchema = v.object({
 /** Code that the user has typed. Opening a link, a file or an example never overwrites a draft. */
 export type ProtocolDraft = Readonly<v.InferOutput<typeof draftSchema>>
 
-export const protocolDrafts = new DraftStore<ProtocolDraft>('protocolDraft.', (stored) => {
-  const draft = v.parse(draftSchema, stored)
-  // A draft of an earlier release must still open beside its example, whose code has grown since then.
-  return draft.example === '' ? draft : { ...draft, runSource: upgradeReleasedExample(draft.runSource) }
-})
+export const protocolDrafts = new DraftStore<ProtocolDraft>('protocolDraft.', (stored) =>
+  loadProtocolDraft(v.parse(draftSchema, stored)),
+)
 
 /**
  * Remembers which draft this browser tab showed last, and for which run. Each tab needs its own record, because two

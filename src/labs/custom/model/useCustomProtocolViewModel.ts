@@ -1,6 +1,5 @@
 import { useMemo } from 'react'
 import { propertySuiteOf } from '../../../engine/run/protocol.ts'
-import { loadPresentedModule } from '../../../narration/custom/story/releasedExamples.ts'
 import { findUnmetEndCondition } from '../../../narration/custom/story/runHistory.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { ProtocolModule } from '../../../protocols/custom/runtime/types.ts'
@@ -16,33 +15,28 @@ export interface CustomProtocolViewModel extends LoadedRun<CustomNodeState, Cust
   readonly cards: readonly NodeCard[]
   /** The labels of the invariants that are false in this frame. */
   readonly violatedInvariants: readonly string[]
-  /** The module whose view is shown. For a released example, it is today's version of `module`. */
-  readonly presented: ProtocolModule
   formatLabel(message: unknown): string
 }
 
-export function usePresentedModule(): ProtocolModule | undefined {
+export function useProtocolModule(): ProtocolModule | undefined {
   const source = useCustomProtocolRun()?.scenario.config.source
-  return useMemo(() => (source === undefined ? undefined : loadPresentedModule(source)), [source])
+  return useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
 }
 
 /** Returns the view model of the open run, or undefined if the run belongs to another lab. */
 export function useCustomProtocolViewModel(): CustomProtocolViewModel | undefined {
   const run = useCustomProtocolRun()
   const hidesVerdicts = useEditorShowsCodeNotYetRun()
-  const source = run?.scenario.config.source
-  const module = useMemo(() => (source === undefined ? undefined : loadProtocolModule(source)), [source])
-  const presented = usePresentedModule()
+  const module = useProtocolModule()
   return useMemo(() => {
-    if (run === undefined || module === undefined || presented === undefined) return undefined
+    if (run === undefined || module === undefined) return undefined
     const { frame, protocol, recording } = run
     const { properties } = propertySuiteOf(protocol, run.scenario)
     const unmet = frame.cursor === recording.length ? findUnmetEndCondition(recording, properties) : undefined
     return {
       ...run,
       module,
-      presented,
-      cards: buildNodeCards(frame, presented),
+      cards: buildNodeCards(frame, module),
       violatedInvariants: properties
         .filter(
           (property, i) =>
@@ -51,5 +45,5 @@ export function useCustomProtocolViewModel(): CustomProtocolViewModel | undefine
         .map(({ label }) => label),
       formatLabel: (message) => protocol.label(message),
     }
-  }, [run, module, presented, hidesVerdicts])
+  }, [run, module, hidesVerdicts])
 }

@@ -1,8 +1,8 @@
+import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { minWorkerCountForActions, withWorkerCount } from '../../mapreduce/jobSizes.ts'
-import type { MapReduceScenario } from '../../mapreduce/typedRun.ts'
 import { editMapReduceConfig } from '../../mapreduce/typedRun.ts'
 import { listRackNames, withRackCount } from '../racks.ts'
 

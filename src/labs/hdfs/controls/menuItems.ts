@@ -1,6 +1,6 @@
 import { sum } from 'd3-array'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { TaskKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findById, findByName } from '../../../engine/text/collections.ts'
 import { countRemainingChallengeMoves } from '../../../narration/challengeMoves.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -28,7 +28,7 @@ function createCrashRetryItem(node: string): MenuItem | undefined {
 }
 
 /** In a task, the menu names the kind of failure that the figure will show. */
-function wordingOfCrash({ outage, diskFailure }: LectureKeyStep['show'] = {}) {
+function wordingOfCrash({ outage, diskFailure }: TaskKeyStep['show'] = {}) {
   if (outage) return { label: 'Cut power', hint: 'The machine stops, but its disk stays intact' }
   return diskFailure ? { label: 'Destroy disk', hint: 'The machine stops, and the data on its disk is gone' } : {}
 }
@@ -38,7 +38,7 @@ export function buildHdfsNodeOrBlockMenu(
   id: string,
   world: World<MapReduceState>,
   viewModel: HdfsViewModel,
-  lectureTask: LectureKeyStep | undefined,
+  lectureTask: TaskKeyStep | undefined,
 ): MenuItem[] {
   const { blocks } = viewModel
   const rack = findByName(viewModel.datanodes, id)?.rack

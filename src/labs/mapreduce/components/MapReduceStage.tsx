@@ -1,7 +1,7 @@
 import { HdfsStage } from '../../hdfs/components/HdfsStage.tsx'
 import { useMapReduceToggles } from '../controls/useMapReduceToggles.ts'
 import { OnDemandJobEditor } from '../functions/OnDemandJobEditor.tsx'
-import { useOfferToParseTextValues } from '../functions/useOfferToParseTextValues.ts'
+import { useJobWarningNotice } from '../functions/useJobWarningNotice.ts'
 import { useMapReduceRun } from '../typedRun.ts'
 import { JobStage } from './JobStage.tsx'
 
@@ -9,7 +9,7 @@ import { JobStage } from './JobStage.tsx'
 export function MapReduceStage() {
   const opened = useMapReduceRun()
   const { showsHdfs } = useMapReduceToggles()
-  useOfferToParseTextValues()
+  useJobWarningNotice(opened)
   if (opened === undefined) return null
   return (
     <>

@@ -1,6 +1,6 @@
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { userDefinedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceConfig, MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { type PrerecordedJob, prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
@@ -16,7 +16,6 @@ import {
   withWorkerCount,
 } from '../jobSizes.ts'
 import { explainWhyRecordedJobIsFixed } from '../recorded/PrerecordedJobCommandsPopup.tsx'
-import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, useMapReduceScenario } from '../typedRun.ts'
 import { JobSettingsMenu } from './JobSettingsMenu.tsx'
 

@@ -1,9 +1,9 @@
 import { use, useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { indexItemsBy, withoutItem } from '../../../engine/text/collections.ts'
+import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
-import { subjectsOfKeyStep } from '../../../store/player/sceneOfRun.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSession } from '../../../store/session/session.ts'
 import { useView } from '../../../store/view.ts'
@@ -11,7 +11,7 @@ import type { FigureToggle, FigureViews } from '../../../ui/stage/figureViews.ts
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { type DiagramToggleName, listDiagramToggles } from '../diagrams/diagramToggles.ts'
 import { JOB_FIGURE_TOGGLES } from '../model/toggles.ts'
-import type { MapReduceRun, MapReduceScenario } from '../typedRun.ts'
+import type { MapReduceRun } from '../typedRun.ts'
 import { useMapReduceScenario } from '../typedRun.ts'
 
 export const HDFS_FIGURE_TOGGLES = [
@@ -117,8 +117,7 @@ function selectToggles(
   // In Key steps mode, the row of nodes is hidden by default, because the key steps are about the data. The row is
   // shown if any key step is about the master.
   const on =
-    !isInKeySteps ||
-    (scenario?.beats ?? []).some((beat) => subjectsOfKeyStep('mapreduce', beat).nodes?.includes(MAPREDUCE_MASTER))
+    !isInKeySteps || (scenario?.beats ?? []).some(({ subjects }) => subjects?.nodes?.includes(MAPREDUCE_MASTER))
   return {
     toggles: [
       { name: 'nodes', label: RUN_DEPENDENT_LABELS.nodes, on },

@@ -1,7 +1,7 @@
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
+import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import type { FigureToggle } from '../../../ui/stage/figureViews.tsx'
-import type { MapReduceScenario } from '../typedRun.ts'
 import { canDrawExecutionOverview } from './executionSteps.ts'
 
 /** The diagrams that can replace the figure. A key step selects a diagram by naming it in its `show` field. */

@@ -1,10 +1,14 @@
 import { type DragEvent, useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { createHadoopStreamingFiles } from '../../../protocols/mapreduce/hadoop-export/bundle.ts'
 import { createPythonJobFiles } from '../../../protocols/mapreduce/hadoop-export/pythonBundle.ts'
 import { PYTHON_MISSING_MESSAGE } from '../../../sandbox/python/pythonLimits.ts'
+import { isOpenRunPrivate } from '../../../store/drafts/isOpenRunPrivate.ts'
+import { decodeDataFile } from '../../../store/loading/readTextFile.ts'
 import { showRunInDefaultSteppingMode } from '../../../store/player/steppingMode.ts'
 import { useSessionStore } from '../../../store/session/session.ts'
 import { EditorStatusLine, useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
@@ -35,7 +39,6 @@ import {
   type UnrecordedPythonJob,
   withoutEmptyScripts,
 } from '../python/runPythonDraft.ts'
-import type { MapReduceScenario } from '../typedRun.ts'
 import { editMapReduceConfig, editMapReduceScenario, useMapReduceScenario } from '../typedRun.ts'
 import { downloadHadoopJobZip } from './downloadHadoopJobZip.ts'
 import { findExampleMatchingDraft, listJobEditorExamples } from './draftExamples.ts'
@@ -50,7 +53,7 @@ import {
   type JobDraftUpdater,
   type JobEditorDraft,
 } from './jobDraft.ts'
-import { jobDraftIdOf, loadJobDraftStore } from './jobDraftStorage.ts'
+import { type JobDraftLocation, jobDraftIdOf, locateJobDraft, locatePlainJobDraft } from './jobDraftStorage.ts'
 
 const LANGUAGES = { javascript: 'JavaScript', python: 'Python' } as const
 
@@ -63,14 +66,25 @@ interface JobEditorDialogProps {
 /** The editor for a job's code and input files. The run changes only when the edited job works. */
 export function JobEditorDialog(props: JobEditorDialogProps) {
   const scenario = useMapReduceScenario()
-  return scenario && <JobEditor key={jobDraftIdOf(scenario.config)} scenario={scenario} {...props} />
+  return scenario && <JobEditorWithStorage key={jobDraftIdOf(scenario.config)} scenario={scenario} {...props} />
 }
 
-function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { scenario: MapReduceScenario }) {
+type JobEditorProps = JobEditorDialogProps & { readonly scenario: MapReduceScenario }
+
+function JobEditorWithStorage(props: JobEditorProps) {
+  const { config } = props.scenario
+  const [location, setLocation] = useState(() => (isOpenRunPrivate() ? undefined : locatePlainJobDraft(config)))
+  const unlock = useEffectEvent(() => {
+    if (!location) void locateJobDraft(config).then((found) => (found ? setLocation(found) : props.onClose()))
+  })
+  useEffect(() => unlock(), [])
+  return location && <JobEditor {...props} location={location} />
+}
+
+function JobEditor({ scenario, location, runsAtOnce, onClose }: JobEditorProps & { location: JobDraftLocation }) {
   const { config } = scenario
-  const [store] = useState(loadJobDraftStore)
   const unedited = createJobDraftFromConfig(config)
-  const drafts = useCodeDraft(store, jobDraftIdOf(config), unedited)
+  const drafts = useCodeDraft(location.store, location.id, unedited)
   const { draft, earlierDrafts } = drafts
   const { isPython, python = EMPTY_PYTHON_JOB } = draft
   const isProgram = isPython && draft.program !== undefined
@@ -102,7 +116,10 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
   }
   const openFiles = async (chosen: readonly File[]) => {
     const opened: InputFileDraft[] = []
-    const messages = await readChosenInputFiles(chosen, MAPREDUCE_LIMITS.bytes, (file) => opened.push(file))
+    const isForPython = isPython || chosen.some(isPythonFileName)
+    const messages = await readChosenInputFiles(chosen, MAPREDUCE_LIMITS.bytes, isForPython, (file) =>
+      opened.push(file),
+    )
     const hasScripts = opened.some(isPythonFileName)
     if (hasScripts || (isPython && opened.length > 0)) {
       // New input replaces the input of other scripts, and the text of a job that is not in Python.
@@ -172,7 +189,12 @@ function JobEditor({ scenario, runsAtOnce, onClose }: JobEditorDialogProps & { s
     const job = withoutEmptyScripts(python)
     const mistake = findErrorInPythonDraft(job, files ?? [])
     setError(mistake)
-    if (mistake === undefined) downloadHadoopJobZip(createPythonJobFiles(job, files ?? []))
+    if (mistake !== undefined) return
+    try {
+      downloadHadoopJobZip(createPythonJobFiles(job, (files ?? []).map(decodeDataFile)))
+    } catch (thrown) {
+      setError({ kind: 'general', messages: [thrownErrorMessage(thrown)] })
+    }
   }
   const download = () =>
     isEdited || unedited.isPython

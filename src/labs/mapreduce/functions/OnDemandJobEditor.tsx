@@ -1,9 +1,9 @@
 import { Suspense, useEffect, useRef } from 'react'
 import { create } from 'zustand'
+import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { pausePlayback } from '../../../store/player/player.ts'
 import { lazyComponent } from '../../../ui/lazyComponent.ts'
-import type { MapReduceScenario } from '../typedRun.ts'
 
 // Loaded on demand, because most visitors never open the editor.
 export const LazyJobEditorDialog = lazyComponent(async () => (await import('./JobEditorDialog.tsx')).JobEditorDialog)

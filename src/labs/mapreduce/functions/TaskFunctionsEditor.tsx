@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { createRecord } from '../../../engine/text/collections.ts'
+import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { getRunOfMainSession } from '../../../store/session/session.ts'
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx'
 import { useBackgroundCheckOfCodeDraft } from '../../../ui/code-editor/draftCheck.tsx'
@@ -8,7 +9,7 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { usePageBox } from '../../../ui/page/pageBox.ts'
 import type { TaskCodeEditorProps } from '../../lab.ts'
-import { editMapReduceScenario, type MapReduceScenario } from '../typedRun.ts'
+import { editMapReduceScenario } from '../typedRun.ts'
 import { findErrorInJobDraft, type JobDraftError } from './findErrorInJobDraft.ts'
 import { JOB_FUNCTION_NAMES_IN_EDITOR } from './functionTemplates.ts'
 import { applyDraftToScenario, createJobDraftFromConfig } from './jobDraft.ts'
@@ -34,10 +35,10 @@ export function TaskFunctionsEditor({ opened, functions, typedCode, onType }: Ta
   const applied = createJobDraftFromConfig(scenario.config)
   const sources = createRecord(names, (name) => (typedCode ?? unstoredCode)?.[name] ?? applied.jobs[0]?.[name] ?? '')
   const draft = { ...applied, jobs: applied.jobs.map((job, i) => (i === 0 ? { ...job, ...sources } : job)) }
-  const storeCode = onType ?? setUnstoredCode
   const edit = (name: string, code: string) => {
     check.cancel()
-    storeCode({ ...sources, [name]: code })
+    if (onType) onType(name, code)
+    else setUnstoredCode({ ...sources, [name]: code })
   }
   const applyDraft = (old: MapReduceScenario) => applyDraftToScenario(draft, old, old.title)
   const run = () =>

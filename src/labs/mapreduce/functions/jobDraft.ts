@@ -1,6 +1,6 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
-import type { MapReduceConfig, Partitioner } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceConfig, MapReduceScenario, Partitioner } from '../../../protocols/mapreduce/config.ts'
 import { jobInputFiles } from '../../../protocols/mapreduce/data/inputFiles.ts'
 import {
   type PythonJob,
@@ -16,10 +16,10 @@ import {
   toEditableJobs,
   withEditedJobs,
 } from '../../../protocols/mapreduce/user-functions/editableJobs.ts'
+import { decodeDataFile } from '../../../store/loading/readTextFile.ts'
 import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
 import type { CodeDraftUpdater } from '../../../ui/code-editor/useCodeDraft.ts'
 import { createScenarioFromInput } from '../textScenario.ts'
-import type { MapReduceScenario } from '../typedRun.ts'
 
 /** The contents of the job editor. They may be invalid. An omitted field keeps the value of the open scenario. */
 export interface JobEditorDraft extends EditableJobs {
@@ -64,7 +64,7 @@ export function applyDraftToScenario(draft: JobEditorDraft, old: MapReduceScenar
   // The title and key steps of a Python job do not describe a job in JavaScript.
   if (files === undefined || (haveSameJsonText(files, oldFiles) && !prerecordedJobOf(old.config))) return edited
   return {
-    ...createScenarioFromInput(title, { files: [...files] }, edited),
+    ...createScenarioFromInput(title, { files: files.map(decodeDataFile) }, edited),
     summary: 'Your functions, run on your input files.',
   }
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { unescapeDataFile } from '../../../engine/input/dataFile.ts'
 import { type ByteString, decodeUtf8 } from '../../../engine/input/utf8.ts'
 import {
   WRITTEN_FILE_LIMITS,
@@ -148,7 +149,15 @@ export class PythonTaskRunner {
   }
 
   async #call({ argv, environment, files, script }: PythonCommand, input: ByteString): Promise<TaskOutcome> {
-    const request = { argv, files, environment, input, maxBytes: MAX_PRINTED_BYTES, fileLimits: WRITTEN_FILE_LIMITS }
+    const contents = files.map(({ name, text }) => ({ name, bytes: unescapeDataFile(text) }))
+    const request = {
+      argv,
+      files: contents,
+      environment,
+      input,
+      maxBytes: MAX_PRINTED_BYTES,
+      fileLimits: WRITTEN_FILE_LIMITS,
+    }
     const outcome = await this.#session
       .call('streaming_task', 'run_task', JSON.stringify(request))
       .then((result) => v.parse(taskOutcomeSchema, JSON.parse(result)))

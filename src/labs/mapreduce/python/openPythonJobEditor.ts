@@ -1,11 +1,11 @@
 import { findByName } from '../../../engine/text/collections.ts'
+import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS } from '../../../protocols/mapreduce/config.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { type InputFileDraft, readChosenInputFiles } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { createJobDraftFromConfig } from '../functions/jobDraft.ts'
-import { jobDraftIdOf, loadJobDraftStore } from '../functions/jobDraftStorage.ts'
+import { locateJobDraft } from '../functions/jobDraftStorage.ts'
 import { openJobEditor } from '../functions/OnDemandJobEditor.tsx'
-import type { MapReduceScenario } from '../typedRun.ts'
 import { pythonSourceOf, withOpenedPythonFiles } from './pythonDraft.ts'
 import { explainWaitForArguments, findUnusedModules } from './recognizePython.ts'
 
@@ -16,9 +16,11 @@ import { explainWaitForArguments, findUnusedModules } from './recognizePython.ts
  */
 export async function openPythonJobEditor({ config }: MapReduceScenario, chosen: readonly File[]): Promise<void> {
   const opened: InputFileDraft[] = []
-  const errors = await readChosenInputFiles(chosen, MAPREDUCE_LIMITS.bytes, (file) => opened.push(file))
+  const errors = await readChosenInputFiles(chosen, MAPREDUCE_LIMITS.bytes, true, (file) => opened.push(file))
   if (errors.length > 0) return void showErrorNotice('Could not open the job', errors, NOTICE_UNTIL_PAGE_CHANGES)
-  const [store, id] = [loadJobDraftStore(), jobDraftIdOf(config)]
+  const location = await locateJobDraft(config)
+  if (location === undefined) return
+  const { store, id } = location
   const unedited = createJobDraftFromConfig(config)
   const stored = store.read(id)
   if (opened.length === 0) {

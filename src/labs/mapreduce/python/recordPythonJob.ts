@@ -1,4 +1,6 @@
-import { type ByteString, decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
+import { toBase64 } from '@exodus/bytes/base64.js'
+import { unescapeDataFile } from '../../../engine/input/dataFile.ts'
+import { type ByteString, bufferOf, decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
 import type { WrittenFile, WrittenFiles } from '../../../engine/scenario/writtenFiles.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { withPrerecordedJobKeySteps } from '../../../narration/mapreduce/recordedKeySteps.ts'
@@ -21,6 +23,7 @@ import {
   runStreamingChainInMemory,
 } from '../../../protocols/mapreduce/streaming/runChainInMemory.ts'
 import type { PythonSession } from '../../../sandbox/python/pythonSession.ts'
+import { decodeDataFile } from '../../../store/loading/readTextFile.ts'
 import type { InputFileDraft } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { DivisionChecks, splitIntoNonEmptyLines } from './DivisionChecks.ts'
 import { PythonTaskRunner } from './PythonTaskRunner.ts'
@@ -54,9 +57,13 @@ export async function recordPythonJob(
   const report = new JobCountersAndWarnings()
   const runner = await PythonTaskRunner.start(session, report)
   const plan = await planPythonJob(session, runner, source, withUniqueHdfsFileNames(inputFiles))
+  const opensInputItself = 'kind' in source && source.kind === 'MapReduce.py'
   // Hadoop reads the files of an input folder in the order of their names.
   const input = plan.input
-    .map(({ name, text }) => ({ name, content: encodeUtf8(text) }))
+    .map((file) => ({
+      name: file.name,
+      content: opensInputItself ? unescapeDataFile(file.text) : encodeUtf8(decodeDataFile(file).text),
+    }))
     .sort((a, b) => compareByteStrings(a.name, b.name))
   const checks = new DivisionChecks(runner, input)
   const printed = { bytes: 0, lines: 0 }
@@ -99,7 +106,7 @@ export async function recordPythonJob(
 function toOutputFile(content: ByteString, task: number): WrittenFile {
   const text = decodeUtf8(content)
   const file = { name: nameOfOutputFile(task), bytes: content.length }
-  return encodeUtf8(text) === content ? { ...file, text } : { ...file, base64: btoa(content) }
+  return encodeUtf8(text) === content ? { ...file, text } : { ...file, base64: toBase64(bufferOf(content)) }
 }
 
 const UNLIKE_ONE_PROCESS =

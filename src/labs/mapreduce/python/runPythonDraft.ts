@@ -1,8 +1,7 @@
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
-import { validateScenario } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
-import { scenarioFormats } from '../../../narration/registry.ts'
+import { readScenarioDocument } from '../../../loading/readScenario.ts'
 import type { PythonJob, PythonJobFile, PythonProgram } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { parsePythonJob } from '../../../protocols/mapreduce/streaming/parsePythonJob.ts'
 import { UnsavableJobError } from '../../../protocols/mapreduce/streaming/recordedScenario.ts'
@@ -89,7 +88,7 @@ export async function runPythonDraft(
     const record = isDropped ? recordDroppedPythonJob : recordPythonJob
     const result = await withPython((session) => record(session, job, files), options)
     if (result.document === undefined) return { ...result, kind: 'unrecorded' }
-    const checked = validateScenario(result.document, scenarioFormats)
+    const checked = readScenarioDocument(result.document)
     return checked.ok
       ? { kind: 'recorded', scenario: checked.scenario, messages: result.messages }
       : generalJobDraftError(...formatErrorLines(checked.errors))

@@ -55,7 +55,7 @@ def run_task(argument):
         os.chdir(folder)
         for file in task["files"]:
             with open(file["name"], "wb") as target:
-                target.write(file["text"].encode("utf-8", "replace"))
+                target.write(file["bytes"].encode("latin-1"))
         os.environ.update(task["environment"])
         sys.stdin, sys.stdout, sys.stderr = streams
         sys.argv, sys.path = task["argv"], [folder, *sys.path]

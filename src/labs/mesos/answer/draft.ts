@@ -1,5 +1,4 @@
 import { create } from 'zustand'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { withoutItem } from '../../../engine/text/collections.ts'
 import { planTaskLaunches } from '../../../protocols/mesos/framework/placement.ts'
 import {
@@ -11,6 +10,7 @@ import {
   subtractResources,
   toAgentResources,
 } from '../../../protocols/mesos/resources.ts'
+import type { MesosActionInput } from '../../../protocols/mesos/scenario/config.ts'
 import type { FrameworkState, FrameworkTask } from '../../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { findOffersAwaitingUser, type OfferAwaitingUser } from '../model/openOffers.ts'
@@ -152,7 +152,7 @@ export function placeRemainingTasks(
 export function convertOfferAnswerToAction(
   answer: OfferAwaitingUser,
   { places, refuse_s }: UnsentOfferAnswer,
-): ScenarioAction {
+): MesosActionInput {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
   return launches.length === 0
     ? { do: 'decline', framework: answer.framework, refuse_s }

@@ -1,7 +1,6 @@
 import { distinctItems, findByName } from '../../../engine/text/collections.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
-import type { FrameworkConfig } from '../../../protocols/mesos/scenario/config.ts'
-import type { MesosScenario } from '../typedRun.ts'
+import type { FrameworkConfig, MesosScenario } from '../../../protocols/mesos/scenario/config.ts'
 import { editMesosScenario } from '../typedRun.ts'
 
 /**
@@ -20,7 +19,7 @@ const isScriptedAnswer = ({ do: verb, at_step, at_ms }: MesosScenario['actions']
   (verb === 'accept' || verb === 'decline') && at_step === undefined && at_ms === undefined
 
 function allSettings({ config, actions }: MesosScenario): FrameworkConfig[] {
-  const added = actions.flatMap((action) => (action.do === 'addFramework' ? [action.framework as FrameworkConfig] : []))
+  const added = actions.flatMap((action) => (action.do === 'addFramework' ? [action.framework] : []))
   return [...config.frameworks, ...added]
 }
 
@@ -34,12 +33,11 @@ function withFramework(old: MesosScenario, name: string, settings: Partial<Frame
   const frameworks = config.frameworks.map((framework) =>
     framework.name === name ? { ...framework, ...settings } : framework,
   )
-  const actions = old.actions.map((action) => {
-    const added = action.framework as { name?: string } | undefined
-    return action.do === 'addFramework' && added?.name === name
-      ? { ...action, framework: { ...added, ...settings } }
-      : action
-  })
+  const actions = old.actions.map((action) =>
+    action.do === 'addFramework' && action.framework.name === name
+      ? { ...action, framework: { ...action.framework, ...settings } }
+      : action,
+  )
   return { ...old, actions, config: { ...config, frameworks } }
 }
 

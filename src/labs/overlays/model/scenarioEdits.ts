@@ -1,4 +1,5 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
+import { nodesNamedByAction } from '../../../engine/run/commonActions.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import {
   restoreNodeAndKeyNames,
@@ -6,9 +7,8 @@ import {
   withIdentifierBits,
 } from '../../../protocols/dht/hashedNames.ts'
 import { generateHashedMachineIds } from '../../../protocols/dht/nameHashing.ts'
-import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
+import type { OverlayConfig, OverlayScenario } from '../../../protocols/overlays/config.ts'
 import { initialOverlayIdsInJoinOrder } from '../../../protocols/overlays/population.ts'
-import type { OverlayScenario } from '../typedRun.ts'
 
 /** Returns the number of bits in one digit of an ID. Only Pastry and Tapestry group bits into digits. */
 export const bitsPerIdDigit = ({ overlay, digitBits }: OverlayConfig): number =>
@@ -43,7 +43,13 @@ export function withOverlayNodeCount(scenario: OverlayScenario, count: number): 
   const listed = { ...old, nodes: initialOverlayIdsInJoinOrder(old, new RandomStream(scenario.seed, 'workload')) }
   const wide = widenIdentifiersToBits({ ...scenario, config: listed }, bits) as Scenario<typeof listed>
   const { tables: _tables, nodes: first, ...config } = wide.config
-  const named = new Set(wide.actions.flatMap(({ node, via, from, groups }) => [node, via, from, groups].flat(2)))
+  const named = new Set(
+    wide.actions.flatMap((action) => [
+      ...nodesNamedByAction(action),
+      'via' in action ? action.via : undefined,
+      'from' in action ? action.from : undefined,
+    ]),
+  )
   const nodes = new Set(first)
   for (const id of first.toReversed()) if (nodes.size > count && !named.has(id)) nodes.delete(id)
   for (const [, id] of generateHashedMachineIds(Math.min(2 ** bits, count + named.size), 1, bits))

@@ -1,9 +1,9 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { UnvalidatedAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { mapRecordValues } from '../../../protocols/collections.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumConfig, QuorumRequestAction } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { validateQuorumRequest } from '../../../protocols/quorum/validation/validateRequest.ts'
 import {
@@ -93,8 +93,8 @@ export function QuorumActionBar() {
   const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
   const replicas = createReplicaPlacement(config)(key)
   const sides = partitionSideFields(frame, config)
-  const submit = (action: ScenarioAction): boolean => {
-    const errors = validateQuorumRequest(action, config)
+  const submit = (action: UnvalidatedAction): boolean => {
+    const errors = validateQuorumRequest(action as QuorumRequestAction, config)
     if (errors.length === 0) return performAction(action)
     showErrorNotice(`Cannot run ${action.do}()`, formatErrorSentences(errors), { clearsOnStep: true })
     return false

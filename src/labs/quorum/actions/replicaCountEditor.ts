@@ -1,6 +1,6 @@
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import { isMessageAction } from '../../../engine/run/commonActions.ts'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
-import type { QuorumScenario } from '../typedRun.ts'
+import type { QuorumAction, QuorumScenario } from '../../../protocols/quorum/config.ts'
 import { withoutTimelineLabel, withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
 
 /**
@@ -40,12 +40,12 @@ function updateBase(base: QuorumScenario, scenario: QuorumScenario): QuorumScena
  * "drop this message". Editing a scenario removes those actions if their message no longer exists (see `edit` in
  * store/session/userEdits.ts).
  */
-function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: readonly ScenarioAction[]): boolean {
+function matchesIgnoringMessageActions(actions: readonly QuorumAction[], all: readonly QuorumAction[]): boolean {
   let found = 0
   for (const action of all) {
     const next = actions[found]
     if (next !== undefined && sameData(comparableAction(next), comparableAction(action))) found++
-    else if (action.message === undefined) return false
+    else if (!isMessageAction(action)) return false
   }
   return found === actions.length
 }
@@ -54,8 +54,12 @@ function matchesIgnoringMessageActions(actions: readonly ScenarioAction[], all: 
  * Returns an action without the fields that a comparison should ignore: its timeline label and, for a user's action,
  * the step and message numbers. These numbers change from run to run.
  */
-function comparableAction(action: ScenarioAction): object {
-  const { at_event: _event, message_name: _name, ...rest } = withoutTimelineLabel(action)
+function comparableAction(action: QuorumAction): object {
+  const {
+    at_event: _event,
+    message_name: _name,
+    ...rest
+  }: QuorumAction & { message_name?: string } = withoutTimelineLabel(action)
   return rest.at_step === undefined ? rest : { ...rest, at_step: undefined, message: undefined }
 }
 

@@ -1,12 +1,12 @@
 import { range } from 'd3-array'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { mapRecordValues } from '../../../protocols/collections.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumConfig, QuorumScenario } from '../../../protocols/quorum/config.ts'
+import { isQuorumRequestAction } from '../../../protocols/quorum/config.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
+import type { QuorumLevel } from '../../../protocols/quorum/votes.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import type { QuorumScenario } from '../typedRun.ts'
 
 /** The largest N that a slider offers, unless the scenario has more nodes. */
 export const MAX_REPLICAS_ON_SLIDER = 12
@@ -50,25 +50,30 @@ export function withQuorumConfig(scenario: QuorumScenario, change: Partial<Quoru
  * label of a `refuse` action may name the old write quorum, so it is always removed. The label of a get names the
  * replicas in `from`, so it is wrong if R is now larger than that list.
  */
-function isMarkStillValid({ do: verb, from }: ScenarioAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
-  if (verb === 'put') return true
-  if (hasOtherScheme || verb === 'refuse') return false
-  return verb !== 'get' || from === undefined || (from as readonly string[]).length >= r
+function isMarkStillValid(action: QuorumAction, { r }: QuorumConfig, hasOtherScheme: boolean): boolean {
+  if (action.do === 'put') return true
+  if (hasOtherScheme || action.do === 'refuse') return false
+  return action.do !== 'get' || action.from === undefined || action.from.length >= r
 }
 
 /**
  * A put or get can set its own quorum size. Caps that size at the total number of votes. With leader-based replication,
  * which has no quorums, removes the size from the action.
  */
-function withPossibleLevel(action: ScenarioAction, config: QuorumConfig): ScenarioAction {
-  const field = action.do === 'put' ? 'w' : 'r'
-  const { [field]: level, ...rest } = action
-  if (level === undefined) return action
-  if (config.scheme === 'leader') return rest
-  return typeof level === 'number' ? { ...action, [field]: Math.min(level, totalReplicaVotes(config)) } : action
+function withPossibleLevel(action: QuorumAction, config: QuorumConfig): QuorumAction {
+  const cap = (level: QuorumLevel) => (typeof level === 'number' ? Math.min(level, totalReplicaVotes(config)) : level)
+  if (action.do === 'put' && action.w !== undefined) {
+    const { w, ...rest } = action
+    return config.scheme === 'leader' ? rest : { ...action, w: cap(w) }
+  }
+  if (action.do === 'get' && action.r !== undefined) {
+    const { r, ...rest } = action
+    return config.scheme === 'leader' ? rest : { ...action, r: cap(r) }
+  }
+  return action
 }
 
-export function withoutTimelineLabel({ mark: _mark, mark_id: _markId, ...action }: ScenarioAction): ScenarioAction {
+export function withoutTimelineLabel({ mark: _mark, mark_id: _markId, ...action }: QuorumAction): QuorumAction {
   return action
 }
 
@@ -78,7 +83,7 @@ export function withoutTimelineLabel({ mark: _mark, mark_id: _markId, ...action 
  */
 export function withReplicaCount(scenario: QuorumScenario, n: number): QuorumScenario {
   const old = scenario.config
-  const clients = scenario.actions.map(({ client }) => client)
+  const clients = scenario.actions.filter(isQuorumRequestAction).map(({ client }) => client)
   const nodes = withMinimumNodeCount(old.nodes, n, clients)
   const placement = mapRecordValues(old.placement, (replicas) => distinctItems([...replicas, ...nodes]).slice(0, n))
   const config: QuorumConfig = { ...old, nodes, n, w: Math.min(old.w, n), r: Math.min(old.r, n), placement }
@@ -101,12 +106,11 @@ function withMinimumNodeCount(nodes: readonly string[], count: number, taken: re
  * Removes from a get's `from` list the nodes that no longer store its key. If the list changes, also removes the
  * action's timeline label, which may name those nodes.
  */
-function withinPlacement(action: ScenarioAction, replicasOf: (key: string) => readonly string[]): ScenarioAction {
+function withinPlacement(action: QuorumAction, replicasOf: (key: string) => readonly string[]): QuorumAction {
   if (action.do !== 'get' || action.from === undefined) return action
-  const from = action.from as readonly string[]
-  const replicas = replicasOf(action.key as string)
+  const { from, ...rest } = action
+  const replicas = replicasOf(action.key)
   const kept = from.filter((name) => replicas.includes(name))
   if (kept.length === from.length) return action
-  const { from: _from, ...rest } = withoutTimelineLabel(action)
-  return kept.length === 0 ? rest : { ...rest, from: kept }
+  return withoutTimelineLabel(kept.length === 0 ? rest : { ...rest, from: kept })
 }

@@ -1,6 +1,5 @@
 import { group } from 'd3-array'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import {
   buildMerkleTree,
@@ -8,7 +7,7 @@ import {
   MERKLE_ROOT_PATH,
 } from '../../../protocols/quorum/anti-entropy/merkle.ts'
 import type { MerkleComparison } from '../../../protocols/quorum/anti-entropy/messages.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumMessage, QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { asQuorumReplicaState } from '../model/typedFrame.ts'
@@ -38,9 +37,9 @@ export function merkleComparisonAt(
 }
 
 /** Returns the trees of the two replicas that will be compared first, before their comparison begins. */
-export function plannedMerkleComparisonAt(frame: Frame, actions: readonly ScenarioAction[], config: QuorumConfig) {
+export function plannedMerkleComparisonAt(frame: Frame, actions: readonly QuorumAction[], config: QuorumConfig) {
   const action = actions.find((item) => item.do === 'antiEntropy')
-  const [by, other] = (action ? [action.node, action.with] : config.nodes) as QuorumNodeName[]
+  const [by, other] = action ? [action.node, action.with] : config.nodes
   if (by === undefined || other === undefined) return undefined
   const spent = { messages: 0, hashes: 0, copies: 0 }
   const nothingCompared = { round: -1, tree: {}, compared: {}, asked: [], repaired: [], spent, keys: 0, done: false }

@@ -1,9 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems, withoutItems } from '../../../engine/text/collections.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { isQuorumRequestAction } from '../../../protocols/quorum/config.ts'
 import type { QuorumNodeName, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 
@@ -23,7 +23,7 @@ const MAX_CLIENTS_PER_ROW = 4
 export function quorumParticipantsOf(
   frame: Frame,
   config: QuorumConfig,
-  actions: readonly ScenarioAction[],
+  actions: readonly QuorumAction[],
   key: string | undefined,
   required: readonly (Address | undefined)[] = [],
 ): QuorumParticipants {
@@ -48,7 +48,7 @@ export function quorumParticipantsOf(
     hasVersions,
     // Only unweighted quorums compare W + R with N.
     hasOverlapNote: config.scheme === 'quorum' && config.votes === undefined,
-    isConcurrent: actions.some((action) => action.client !== undefined && action.at_ms !== undefined),
+    isConcurrent: actions.some((action) => isQuorumRequestAction(action) && action.at_ms !== undefined),
     order: showsOthers ? order : order.filter((name) => replicas.includes(name)),
     asked: findAskedReplicas(frame, actions, order),
     writers: mostRecent(frame, writing),
@@ -63,8 +63,8 @@ export function quorumParticipantsOf(
 }
 
 /** Returns the replicas that the displayed read asks first. An idle reader waits below all nodes. */
-function findAskedReplicas(frame: Frame, actions: readonly ScenarioAction[], all: readonly QuorumNodeName[]) {
-  const lists = actions.flatMap((action) => (action.do === 'get' ? [(action.from as QuorumNodeName[]) ?? all] : []))
+function findAskedReplicas(frame: Frame, actions: readonly QuorumAction[], all: readonly QuorumNodeName[]) {
+  const lists = actions.flatMap((action) => (action.do === 'get' ? [action.from ?? all] : []))
   const asked = displayedOperationsAt(frame).get?.asked
   if (asked === undefined) return all
   const isCurrent = (list: readonly QuorumNodeName[]) =>
@@ -76,16 +76,22 @@ function findAskedReplicas(frame: Frame, actions: readonly ScenarioAction[], all
 function involvesOtherNodes(
   frame: Frame,
   config: QuorumConfig,
-  actions: readonly ScenarioAction[],
+  actions: readonly QuorumAction[],
   others: readonly unknown[],
 ): boolean {
-  const requests = [...actions, ...quorumOperationsOf(frame).map(({ description }) => description)]
+  const requests = [
+    ...actions.filter(isQuorumRequestAction),
+    ...quorumOperationsOf(frame).map(({ description }) => description),
+  ]
   return (
     config.sloppy ||
     config.antiEntropy_s !== undefined ||
     new Set(requests.flatMap(({ key }) => key ?? [])).size > 1 ||
     actions.some(
-      (action) => action.do === 'partition' || others.includes(action.node) || others.includes(action.with),
+      (action) =>
+        action.do === 'partition' ||
+        others.includes(action.node) ||
+        (action.do === 'antiEntropy' && others.includes(action.with)),
     ) ||
     others.some((name) => isNodeCrashed(frame, name as QuorumNodeName))
   )
@@ -102,17 +108,17 @@ function replicasAt(frame: Frame, config: QuorumConfig, key: string): readonly Q
   return distinctItems([...last.description.replicas, ...holders])
 }
 
-const plannedPartition = (actions: readonly ScenarioAction[]) =>
-  actions.find((action) => action.do === 'partition')?.groups as QuorumNodeName[][] | undefined
+const plannedPartition = (actions: readonly QuorumAction[]) =>
+  actions.find((action) => action.do === 'partition')?.groups
 
 /** Returns the clients that run a put or a get, either in the scenario or in user actions so far. */
 export function findClientsThatRun(
   verb: 'put' | 'get',
   frame: Frame,
-  actions: readonly ScenarioAction[],
+  actions: readonly QuorumAction[],
 ): ReadonlySet<QuorumNodeName> {
   return new Set([
-    ...actions.flatMap((action) => (action.do === verb ? (action.client as QuorumNodeName) : [])),
+    ...actions.flatMap((action) => (action.do === verb ? action.client : [])),
     ...quorumOperationsOf(frame).flatMap(({ node, description }) => (description.do === verb ? node : [])),
   ])
 }
@@ -126,7 +132,7 @@ function mostRecent(frame: Frame, clients: QuorumNodeName[]): QuorumNodeName[] {
 }
 
 /** Returns the key that the figure shows before the first operation. */
-export function getInitiallyDisplayedKey(config: QuorumConfig, actions: readonly ScenarioAction[]): string | undefined {
-  const usedKey = actions.find(({ key }) => typeof key === 'string')?.key as string | undefined
+export function getInitiallyDisplayedKey(config: QuorumConfig, actions: readonly QuorumAction[]): string | undefined {
+  const usedKey = actions.find(isQuorumRequestAction)?.key
   return usedKey ?? Object.keys(config.placement)[0]
 }

@@ -1,6 +1,6 @@
 import { formatCount, formatWithSeparators, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { countQuorumPairs, probabilityOfDisjointQuorums } from '../../../protocols/quorum/combinatorics.ts'
-import type { QuorumScenario } from '../typedRun.ts'
+import type { QuorumScenario } from '../../../protocols/quorum/config.ts'
 
 /** Up to this N, all quorum pairs are enumerated. For larger N, the formula gives the same result. */
 const MAX_ENUMERATED_N = 7

@@ -1,13 +1,13 @@
 import { range } from 'd3-array'
 import { createRecord } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumConfig, QuorumScenario } from '../../../protocols/quorum/config.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { rerunWithQuorumConfig } from '../actions/editSizes.ts'
 import { withQuorumConfig } from '../actions/scenarioEdits.ts'
-import { editQuorumScenario, type QuorumScenario } from '../typedRun.ts'
+import { editQuorumScenario } from '../typedRun.ts'
 
 const READS = {
   none: 'Off',
@@ -42,8 +42,9 @@ const NON_QUORUM_POLICIES = {
 function withScheme(old: QuorumScenario, scheme: QuorumConfig['scheme']): QuorumScenario {
   const isLeader = scheme === 'leader'
   const actions = old.actions.map((action) => {
-    const { from, ...rest } = action
-    return isLeader && action.do === 'get' && from ? rest : action
+    if (!isLeader || action.do !== 'get') return action
+    const { from: _, ...rest } = action
+    return rest
   })
   const policies = { ...(scheme !== 'quorum' && NON_QUORUM_POLICIES), ...(!isLeader && { ackAfter: 0 }) }
   return withQuorumConfig({ ...old, actions }, { scheme, ...policies })

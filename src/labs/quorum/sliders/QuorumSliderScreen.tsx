@@ -11,7 +11,7 @@ import {
 import { CART_TOGGLE, TRADEOFFS_TOGGLE } from '../toggles.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { QuorumTradeoffView } from './QuorumTradeoffView.tsx'
-import { openAndPlayWorstCase, playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliderRun.ts'
+import { openAndPlayWorstCase, rerunWorstCaseWithQuorumSizes, watchWorstCaseQuorumRun } from './sliderRun.ts'
 import { SHOPPING_CART_NAMES } from './worstCase.ts'
 
 const SIZE_NAMES = ['n', 'w', 'r'] as const
@@ -44,7 +44,7 @@ export function QuorumSliderScreen({ topicLine }: { topicLine: ReactNode }) {
       showsTradeoffs={showsTradeoffs}
       onChange={change}
       // No replica loses its disk in the open run.
-      onWatch={settings.lost === 0 ? playWorstCaseQuorumRun : () => openAndPlayWorstCase(settings)}
+      onWatch={settings.lost === 0 ? watchWorstCaseQuorumRun : () => openAndPlayWorstCase(settings)}
     />
   )
 }

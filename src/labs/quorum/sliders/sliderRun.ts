@@ -1,15 +1,17 @@
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { producesSameRun } from '../../../narration/story/editDescription.ts'
+import type { QuorumScenario } from '../../../protocols/quorum/config.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../../store/player/steppingMode.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../../../store/session/session.ts'
+import { pushCurrentUrl } from '../../../store/url/historyEntry.ts'
 import { flushUrlState } from '../../../ui/page/useUrlState.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 import { scenarioUrlForQuorumPair } from '../pages/explore/pairScenario.ts'
 import { quorumPairWithLeastOverlap } from '../pages/explore/quorumPair.ts'
-import type { QuorumRun, QuorumScenario } from '../typedRun.ts'
+import type { QuorumRun } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import {
   buildLeastQuorumOverlapScenario,
@@ -47,6 +49,12 @@ export function rerunWorstCaseWithQuorumSizes(change: Partial<ReplicaCountAndQuo
     },
     cursor,
   )
+}
+
+/** Leaves the sliders and plays their run. The run looks like another page, so Back returns to the sliders. */
+export function watchWorstCaseQuorumRun(): void {
+  pushCurrentUrl()
+  playWorstCaseQuorumRun()
 }
 
 /** Plays the write and the read of the open worst-case run, one message at a time. */

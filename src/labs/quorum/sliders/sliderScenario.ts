@@ -2,13 +2,10 @@ import { range } from 'd3-array'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import {
-  SCENARIO_SCHEMA_VERSION,
-  type ScenarioAction,
-  type ScenarioKeyStep,
-} from '../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
+import type { QuorumAction } from '../../../protocols/quorum/config.ts'
 import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
 import { formatReplicaNamesByIndex, replicaIndexToName } from '../pages/explore/quorumPair.ts'
 import {
@@ -48,7 +45,7 @@ export function buildLeastQuorumOverlapScenario(sizes: ReplicaCountAndQuorumSize
   return checked.scenario
 }
 
-function actionsFor(sizes: ReplicaCountAndQuorumSizes): ScenarioAction[] {
+function actionsFor(sizes: ReplicaCountAndQuorumSizes): QuorumAction[] {
   const { n, w } = sizes
   const writeStep = lastStepOfInitialWrite(n) + 1
   // The id of the second put's first message. Messages and timers share one sequence of ids, and the first put uses 2N
@@ -57,7 +54,9 @@ function actionsFor(sizes: ReplicaCountAndQuorumSizes): ScenarioAction[] {
   return [
     { do: 'put', client: 'writer', key: QUORUM_SLIDER_DEMO_KEY, value: QUORUM_SLIDER_DEMO_OLD_VALUE },
     { do: 'put', client: 'writer', key: QUORUM_SLIDER_DEMO_KEY, value: QUORUM_SLIDER_DEMO_NEW_VALUE },
-    ...range(w, n).map((replica) => ({ do: 'drop', message: firstWriteId + replica, at_step: writeStep })),
+    ...range(w, n).map(
+      (replica): QuorumAction => ({ do: 'drop', message: firstWriteId + replica, at_step: writeStep }),
+    ),
     {
       do: 'get',
       client: 'reader',

@@ -1,13 +1,9 @@
-import type { RaftScenario } from '../typedRun.ts'
+import type { RaftAction, RaftScenario } from '../../../protocols/raft/config.ts'
 
 /** Returns the smallest server count that still includes every server that the scenario refers to. */
 export function getMinRaftServerCount({ config, actions }: RaftScenario): number {
   const { servers, leader, members } = config
-  const named = [
-    leader,
-    members?.[0],
-    ...actions.flatMap((action) => [action.node, action.to, action.via, action.members, action.reaches].flat()),
-  ]
+  const named = [leader, members?.[0], ...actions.flatMap(serversNamedBy)]
   return Math.max(1, servers.findLastIndex((name) => named.includes(name)) + 1)
 }
 
@@ -35,7 +31,23 @@ export function withRaftServerCount(scenario: RaftScenario, count: number): Raft
       logs: Object.fromEntries(Object.entries(old.logs).filter(([name]) => stays(name))),
     },
     actions: scenario.actions.map((action) =>
-      action.groups ? { ...action, groups: (action.groups as string[][]).map(resized) } : action,
+      action.do === 'partition' ? { ...action, groups: action.groups.map(resized) } : action,
     ),
+  }
+}
+
+function serversNamedBy(action: RaftAction): readonly (string | undefined)[] {
+  switch (action.do) {
+    case 'put':
+    case 'get':
+      return [action.via]
+    case 'change':
+      return [action.via, ...action.members]
+    case 'timeout':
+      return [action.node, ...(action.reaches ?? [])]
+    case 'replicate':
+      return [action.node, action.to]
+    default:
+      return [action.node]
   }
 }

@@ -1,3 +1,4 @@
+import { nodesNamedByAction } from '../../../engine/run/commonActions.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { type SparkConfig, sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { MAX_SPARK_EXECUTORS } from '../../../protocols/spark/format.ts'
@@ -21,7 +22,7 @@ export function SparkParameterControls() {
   if (run === undefined) return null
   const names = sparkExecutorNames(run.scenario.config)
   // An executor cannot be removed while an action, such as a crash, names it.
-  const named = new Set(run.scenario.actions.flatMap(({ node, groups }) => [node, groups].flat(2)))
+  const named = new Set(run.scenario.actions.flatMap(nodesNamedByAction))
   const setCount = (count: number) =>
     editSparkScenario('executors', (old) =>
       withChangedSparkConfig(old, { executors: resizeExecutors(run.scenario.config, count) }),

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
+import type { SparkScenario } from '../../../protocols/spark/config.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
 import { findNotebookPosition, formatProgramPosition } from '../../../protocols/spark/python/notebook.ts'
 import {
@@ -19,7 +20,6 @@ import { CannotRunNotice, UserManualLink } from '../../../ui/code-editor/editorP
 import { InputFilesEditor } from '../../../ui/code-editor/InputFilesEditor.tsx'
 import { useCodeDraft } from '../../../ui/code-editor/useCodeDraft.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import type { SparkScenario } from '../typedRun.ts'
 import { editSparkScenario } from '../typedRun.ts'
 import { runSparkDraft, type UnrecordedDraft } from './checkProgram.ts'
 import { ProgramLanguageChoice, useSparkLessonLanguage } from './ProgramLanguageChoice.tsx'
@@ -102,7 +102,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
     else edit(() => next)
   }
   const openFiles = async (chosen: readonly File[]) => {
-    const { program, others, problems } = await readProgramFiles(chosen)
+    const { program, others, problems } = await readProgramFiles(chosen, language === 'python')
     if (program && isEdited) drafts.keepAsEarlier()
     setFailure(undefined)
     if (program || others.length > 0) edit((old) => addFilesToSparkDraft(scenario, old, program, others))

@@ -1,10 +1,13 @@
+import { hasEscapedBytes } from '../../../engine/input/dataFile.ts'
 import { formatErrorSentences } from '../../../engine/scenario/createExpectedGotError.ts'
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import { toScenarioDocument, withScenarioFiles } from '../../../engine/scenario/scenario.ts'
 import { catchUserCodeError, UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import { NOT_UTF8_TEXT } from '../../../loading/decodeText.ts'
 import { scenarioFormats } from '../../../narration/registry.ts'
+import type { SparkScenario } from '../../../protocols/spark/config.ts'
 import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
 import { getLineageAndNextAction } from '../../../protocols/spark/program/resultCache.ts'
 import { runWithinMainThreadWorkBudget } from '../../../protocols/spark/program/workBudget.ts'
@@ -15,7 +18,6 @@ import { sparkProgramOf } from '../../../protocols/spark/settings.ts'
 import type { PythonSessionOptions } from '../../../sandbox/python/pythonSession.ts'
 import { recordRunInBackground } from '../../../store/session/trialRun.ts'
 import { precomputeUserFunctionResults } from '../../../store/user-code/precompute.ts'
-import type { SparkScenario } from '../typedRun.ts'
 import {
   applySparkDraft,
   argumentsOfSparkDraft,
@@ -87,6 +89,9 @@ export async function runSparkDraft(
       onProgress({ text: `Running your program… ${text}`, fraction: null }),
     )
   if (languageOfSparkDraft(draft) === 'javascript') {
+    // A file that was opened for a Python program has kept its bytes.
+    const binary = (draft.files ?? listSparkInputFiles(scenario)).find(({ text }) => hasEscapedBytes(text))
+    if (binary) return { error: new UserCodeError(`${binary.name} ${NOT_UTF8_TEXT}.`) }
     const error = await findError()
     return error ? { error } : { recording: undefined }
   }

@@ -1,7 +1,6 @@
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import type { SparkConfig, SparkScenario } from '../../../protocols/spark/config.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
-import type { SparkScenario } from '../typedRun.ts'
 
 /**
  * Returns the scenario with a changed config. Unless it is based on a lesson, it loses its key steps, which describe

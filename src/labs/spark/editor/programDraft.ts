@@ -1,3 +1,4 @@
+import type { SparkScenario } from '../../../protocols/spark/config.ts'
 import {
   detectSparkProgramLanguage,
   type SparkProgramLanguage,
@@ -10,7 +11,6 @@ import {
   isPythonFileName,
 } from '../../../ui/code-editor/inputFileDrafts.ts'
 import { findLessonInPython, PYTHON_WORD_COUNT } from '../model/lessonsInPython.ts'
-import type { SparkScenario } from '../typedRun.ts'
 import { withChangedSparkConfig } from './editedSparkScenario.ts'
 import type { SparkProgramDraft } from './sparkProgramDraftStore.ts'
 

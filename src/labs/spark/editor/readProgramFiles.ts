@@ -5,7 +5,7 @@ import {
   isNotebookFileName,
   MAX_NOTEBOOK_BYTES,
 } from '../../../protocols/spark/python/notebook.ts'
-import { readTextFile } from '../../../store/loading/readTextFile.ts'
+import { readStartOfTextFile, readTextFile } from '../../../store/loading/readTextFile.ts'
 import { type InputFileDraft, isPythonFileName, readChosenInputFiles } from '../../../ui/code-editor/inputFileDrafts.ts'
 
 interface ProgramFiles {
@@ -19,7 +19,7 @@ interface ProgramFiles {
 /** The program is the first notebook, or else the Python file that creates the Spark context. */
 async function findProgramFile(files: readonly File[]): Promise<File | undefined> {
   const scripts = files.filter(isPythonFileName)
-  const texts = await Promise.all(scripts.map((file) => file.slice(0, 100_000).text()))
+  const texts = await Promise.all(scripts.map((file) => readStartOfTextFile(file, 100_000)))
   return (
     files.find(({ name }) => isNotebookFileName(name)) ??
     scripts.find((_, i) => /Spark(Context|Session)\s*[(.]/.test(texts[i] as string)) ??
@@ -36,7 +36,7 @@ async function readProgram(file: File): Promise<InputFileDraft> {
 }
 
 /** Reads the files that the user has dropped or chosen. If the program cannot be read, no file is. */
-export async function readProgramFiles(chosen: readonly File[]): Promise<ProgramFiles> {
+export async function readProgramFiles(chosen: readonly File[], isPythonDraft = false): Promise<ProgramFiles> {
   try {
     const file = await findProgramFile(chosen)
     const program = file && (await readProgram(file))
@@ -44,7 +44,10 @@ export async function readProgramFiles(chosen: readonly File[]): Promise<Program
     const ignored = rest.filter(({ name }) => isNotebookFileName(name))
     const others: InputFileDraft[] = []
     const input = rest.filter((other) => !ignored.includes(other))
-    const problems = await readChosenInputFiles(input, SPARK_INPUT_LIMITS.bytes, (read) => others.push(read))
+    const isForPython = isPythonDraft || program !== undefined
+    const problems = await readChosenInputFiles(input, SPARK_INPUT_LIMITS.bytes, isForPython, (read) =>
+      others.push(read),
+    )
     problems.push(...ignored.map(({ name }) => `${name} was not opened, because only one notebook can run at a time.`))
     return { program, others, problems }
   } catch (thrown) {

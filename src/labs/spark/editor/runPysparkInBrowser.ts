@@ -1,5 +1,6 @@
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { WRITTEN_FILE_LIMITS } from '../../../engine/scenario/writtenFiles.ts'
+import type { SparkScenario } from '../../../protocols/spark/config.ts'
 import { sparkExecutorNames } from '../../../protocols/spark/config.ts'
 import { explainPysparkError } from '../../../protocols/spark/python/explainPysparkError.ts'
 import {
@@ -10,7 +11,6 @@ import {
 } from '../../../protocols/spark/python/pythonRequest.ts'
 import { InterruptedCallError, type PythonSessionOptions, withPython } from '../../../sandbox/python/pythonSession.ts'
 import writtenFilesSource from '../../../sandbox/python/written_files.py?raw'
-import type { SparkScenario } from '../typedRun.ts'
 import { listSparkInputFiles } from './programDraft.ts'
 
 const RUNTIME_FILES = import.meta.glob<string>('../../../protocols/spark/python/runtime/**/*.py', {

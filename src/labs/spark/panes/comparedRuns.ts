@@ -1,7 +1,7 @@
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { SparkConfig, SparkScenario } from '../../../protocols/spark/config.ts'
 import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenarios.ts'
-import type { SparkScenario } from '../typedRun.ts'
 
 export type BytesReadBenchmarkName = 'pageRank' | 'wordCount'
 
@@ -12,7 +12,7 @@ const KIND_BY_LESSON: Readonly<Record<string, BytesReadBenchmarkName>> = {
   'spark-group-by-key': 'wordCount',
 }
 
-const serializeWork = ({ config }: SparkScenario): string =>
+const serializeWork = ({ config }: Scenario<SparkConfig>): string =>
   JSON.stringify([withoutCacheCalls(config.program), config.input])
 
 /**

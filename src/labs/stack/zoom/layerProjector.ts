@@ -1,7 +1,7 @@
 import type { StepEvent } from '../../../engine/kernel/observer.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { Scenario, UnvalidatedAction } from '../../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import type { AnyProtocol } from '../../../narration/registry.ts'
 import { NARRATED_PROTOCOLS_BY_LAYER } from '../../../narration/stack/layers.ts'
@@ -11,6 +11,7 @@ import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { HDFS_PSEUDOCODE } from '../../../protocols/mapreduce/listing.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { STORE_CLIENT_ADDRESS, SUBPROTOCOLS_BY_NAME } from '../../../protocols/stack/addresses.ts'
+import type { CombinedSystemsScenario } from '../../../protocols/stack/config.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
 import type { CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { pseudocodeForSubprotocol } from '../../../protocols/stack/listing.ts'
@@ -18,7 +19,6 @@ import { scenarioForSubprotocol } from '../../../protocols/stack/parts.ts'
 import type { BranchTree } from '../../../store/session/branchTree.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { kindOfStackInput, layerOfNode, subprotocolOfLayer } from '../model/layerNodes.ts'
-import type { CombinedSystemsScenario } from '../typedRun.ts'
 
 /**
  * Whether a message or timer belongs to HDFS. The MapReduce protocol simulates both layers, so the HDFS view must pick
@@ -56,10 +56,13 @@ export function createLayerRunExtractor(layer: CombinedSystemsLayer): (full: Loa
   const frameOf = cacheByIdentity(({ recording, cursor, revealsFuture }: Frame) =>
     recordingOf(recording as Recording).frame(cursor, revealsFuture),
   )
-  const scenarioOf = cacheByIdentity((full: Scenario) => layerScenario(full, layer))
+  const scenarioOf = cacheByIdentity((full: Scenario) => layerScenario(full as CombinedSystemsScenario, layer))
   const treeOf = cacheByIdentity((full: BranchTree) => full.mapScenarios(scenarioOf))
   const listingOf = cacheByIdentity((full: Scenario) =>
-    distinctItems([...pseudocodeForSubprotocol(full, name), ...(name === 'mapreduce' ? HDFS_PSEUDOCODE : [])]),
+    distinctItems([
+      ...pseudocodeForSubprotocol(full as CombinedSystemsScenario, name),
+      ...(name === 'mapreduce' ? HDFS_PSEUDOCODE : []),
+    ]),
   )
   return cacheByIdentity((full: LoadedRun) => ({
     ...full,
@@ -89,10 +92,13 @@ function describeHandover({ kind, node, input }: StepEvent): string | undefined 
  * Returns the scenario from which the views of the layer's lab read their settings. This scenario is never run, and its
  * `lab` field stays `stack`.
  */
-function layerScenario(full: Scenario, layer: CombinedSystemsLayer): Scenario {
+function layerScenario(
+  full: CombinedSystemsScenario,
+  layer: CombinedSystemsLayer,
+): Scenario<unknown, UnvalidatedAction> {
   const own = { ...scenarioForSubprotocol(full, subprotocolOfLayer(layer)), lab: full.lab, summary: full.summary }
   if (layer === 'hdfs') {
-    const timeout_s = (full as CombinedSystemsScenario).config.parts.mapreduce.datanode_timeout_s
+    const timeout_s = full.config.parts.mapreduce.datanode_timeout_s
     return { ...own, config: { ...(own as Scenario<object>).config, input: undefined, timeout_s } }
   }
   // The quorum figure draws a client as a writer if the scenario has a put for it. Add a dummy put, so that the store's

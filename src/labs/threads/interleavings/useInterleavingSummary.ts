@@ -1,8 +1,8 @@
 import { useEffect, useReducer } from 'react'
 import type { InterleavingSummary } from '../../../engine/checker/interleavings.ts'
 import { threadProgramSetupOf } from '../../../protocols/threads/code.ts'
+import type { ThreadsScenario } from '../../../protocols/threads/config.ts'
 import { threadInterleavingsOf } from '../../../protocols/threads/interleavings.ts'
-import type { ThreadsScenario } from '../typedRun.ts'
 
 /**
  * The maximum number of interleavings that are listed one by one. If there are more, the page shows only their number

@@ -1,8 +1,8 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { DATA_CENTER_NETWORK, type MultiTierLoadTestConfig } from '../../../experiments/tiers/loadTest.ts'
+import type { WebTiersScenario } from '../../../protocols/tiers/config.ts'
 import { createWebTiersConfig, WEB_TIERS_USERS } from '../../../protocols/tiers/config.ts'
-import type { WebTiersScenario } from '../typedRun.ts'
 
 /** The maximum number of shard reads in one load test. Simulating this many reads takes one or two seconds. */
 const MAX_SHARD_READS = 500_000

@@ -16,7 +16,10 @@ const MAX_JOINS = 2
 /** Returns the stages of the latest joins that stabilize automatically. They are those of the lesson about join(50). */
 export function chooseJoinKeySteps(run: FinishedChordRun): StoryStep[] {
   return listMembershipChanges(run)
-    .filter((step) => verbOfDhtStep(step) === 'join' && run.scenario.actions[step.action ?? -1]?.stabilize)
+    .filter((step) => {
+      const action = run.scenario.actions[step.action ?? -1]
+      return verbOfDhtStep(step) === 'join' && action?.do === 'join' && action.stabilize
+    })
     .slice(-MAX_JOINS)
     .flatMap((join) => describeStages(run.recording.steps.slice(join.index), join.node as DhtId))
 }

@@ -1,10 +1,11 @@
+import type { Fact } from '../../../engine/kernel/fact.ts'
 import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { ChordRingAnalysis } from '../../../protocols/chord/checks/ringSurvey.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordAction, ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordMessage, ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -24,7 +25,7 @@ import type { FinishedRun, UserChange } from '../../story/labStory.ts'
 import { createBadFinding, createFinding, type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
 import { formatSuccessorList } from '../phrases.ts'
 
-export type FinishedChordRun = FinishedRun<ChordState, ChordConfig>
+export type FinishedChordRun = FinishedRun<ChordState, ChordConfig, Fact, ChordAction>
 
 /** The effect of each line of pseudocode that the user can disable or replace. */
 const EFFECTS_OF_EDITS = {

@@ -6,7 +6,6 @@ import { shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
 import { loadProtocolModule, runProtocolConclusion } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { ProtocolJsonValue } from '../../../protocols/custom/runtime/types.ts'
 import type { OutcomePart } from '../../story/labStory.ts'
-import { loadPresentedModule } from './releasedExamples.ts'
 import { type FinishedCustomRun, readCustomRunHistory } from './runHistory.ts'
 
 export interface NodeField {
@@ -24,7 +23,7 @@ export const runOwnConclusion = cacheByIdentity((run: FinishedCustomRun): string
   const history = readCustomRunHistory(run)
   const states = history.nodes.map((node) => run.end.state(node))
   return catchUserCodeError(() =>
-    runProtocolConclusion(loadPresentedModule(run.scenario.config.source), states, history),
+    runProtocolConclusion(loadProtocolModule(run.scenario.config.source), states, history),
   )
 })
 

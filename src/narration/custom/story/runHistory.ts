@@ -1,4 +1,5 @@
 import type { Property } from '../../../engine/checker/property.ts'
+import type { Fact } from '../../../engine/kernel/fact.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
@@ -9,6 +10,7 @@ import { isCustomTimerIdle } from '../../../protocols/custom/finalState.ts'
 import { formatCustomMessageLabel } from '../../../protocols/custom/messages.ts'
 import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type {
+  CustomAction,
   CustomCommand,
   CustomConfig,
   CustomMessage,
@@ -17,7 +19,7 @@ import type {
 } from '../../../protocols/custom/state.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
 
-export type FinishedCustomRun = FinishedRun<CustomNodeState, CustomConfig>
+export type FinishedCustomRun = FinishedRun<CustomNodeState, CustomConfig, Fact, CustomAction>
 
 /** The argument `run` of a user's `conclusion`. The sandbox adds the method. */
 export type CustomRunHistory = Omit<ProtocolRunSummary, 'formatNodes'>

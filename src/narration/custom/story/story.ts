@@ -7,7 +7,6 @@ import type { LabStory, RunMeasure } from '../../story/labStory.ts'
 import { concludeCustomRun } from './conclusion.ts'
 import { chooseCustomKeySteps } from './keySteps.ts'
 import { describeCustomOutcome, listResultFields, type NodeField } from './outcome.ts'
-import { loadPresentedModule } from './releasedExamples.ts'
 import { type FinishedCustomRun, readCustomRunHistory } from './runHistory.ts'
 
 export const customProtocolStory: LabStory<FinishedCustomRun> = {
@@ -68,7 +67,7 @@ function measureFields(run: FinishedCustomRun): RunMeasure[] {
 
 /** Returns the statuses and the fields that the protocol's view shows, or undefined if it shows none. */
 function listViewedFields({ scenario: { config }, end }: FinishedCustomRun): NodeField[] | undefined {
-  const module = loadPresentedModule(config.source)
+  const module = loadProtocolModule(config.source)
   const shown = module.nodes.flatMap((node) => {
     const { status, fields } = viewCustomNode(module, end.state(node) ?? {}, node).value ?? {}
     const rows = Object.entries({ ...(status && { Status: status[0] }), ...fields })

@@ -49,7 +49,6 @@ const WORDS_FOR_CRASH = /down|crash|unavailable|no reply|routed around|without n
 /** The words with which a finding refers to an action of each kind. */
 const WORDS_FOR_ACTIONS: Readonly<Record<string, RegExp>> = {
   crash: WORDS_FOR_CRASH,
-  fail: WORDS_FOR_CRASH,
   failPart: WORDS_FOR_CRASH,
   leave: /left/,
   recover: /recovered/,

@@ -1,4 +1,5 @@
 import type { BlockedWorkExplanation } from '../../../engine/run/protocol.ts'
+import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
@@ -7,12 +8,14 @@ import { type DhtStoryRules, type FinishedDhtRun, listMembershipChanges } from '
 import { findDhtRisk, suggestDhtCrashes } from './guarantees.ts'
 import { listFeaturedDhtRequest, routingOfDhtRequest } from './requestFindings.ts'
 
+type DhtLookupAction = { readonly do: 'lookup'; readonly from: number; readonly key: number }
+
 /** The question for a remedy, by the verb of its first action. */
 const QUESTIONS: Readonly<Record<string, string>> = {
   heal: 'Do the nodes find each other again when the partition heals?',
   recover: 'Does a recovery make all pointers correct again?',
   repair: 'Does repair() bring the routing tables and keys up to date?',
-  fail: 'Does it help if the stranded nodes restart and join again?',
+  crash: 'Does it help if the stranded nodes restart and join again?',
   join: 'Does the join succeed on a second attempt?',
   lookup: 'Does the lookup succeed on a second attempt?',
   get: 'Does the read succeed on a second attempt?',
@@ -24,7 +27,7 @@ export function suggestNextDhtChange(
   run: FinishedDhtRun,
   rules: DhtStoryRules,
   problems: readonly BlockedWorkExplanation[],
-): SuggestedChange<never> | undefined {
+): SuggestedChange<never, ScenarioAction | DhtLookupAction> | undefined {
   const risk = findDhtRisk(run, rules)
   if (risk) return risk.suggestion
   const remedy = problems.find((problem) => problem.remedy !== undefined)?.remedy

@@ -1,7 +1,6 @@
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { claimOf } from '../../causes/causeSentences.ts'
 import { listCauses } from '../../causes/experimentEvidence.ts'
@@ -43,7 +42,7 @@ const claimReplication = (run: FinishedHdfsRun): CausalClaim[] =>
 /** Says what can now go wrong, if the user has lowered the replication factor and all data has stayed available. */
 export function describeLostHdfsGuarantee(run: FinishedHdfsRun): HdfsFinding | undefined {
   const { replication } = run.scenario.config
-  const before = (run.originalScenario?.config as MapReduceConfig | undefined)?.replication ?? 0
+  const before = run.originalScenario?.config.replication ?? 0
   const hasFailure = listHdfsFileRequests(run).some(({ hasSucceeded }) => !hasSucceeded)
   if (replication >= before || hasFailure || describeUnavailableHdfsData(run) || findEndedBlockOutage(run))
     return undefined

@@ -6,17 +6,17 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { BlockInfo } from '../../../protocols/hdfs/state.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceAction, MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { say } from '../../sentence.ts'
-import type { CauseExperiment, Conclusion, FinishedRun } from '../../story/labStory.ts'
+import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
 
-export type FinishedHdfsRun = FinishedRun<MapReduceState, MapReduceConfig, MapReduceFact>
+export type FinishedHdfsRun = FinishedRun<MapReduceState, MapReduceConfig, MapReduceFact, MapReduceAction>
 export type HdfsFrame = Frame<MapReduceState>
 
-export type HdfsExperiment = CauseExperiment<MapReduceState, MapReduceConfig, MapReduceFact>
+export type HdfsExperiment = FinishedHdfsRun['experiments'][number]
 
 /** One sentence about a run, with the evidence that it gives as the reason. */
 export interface HdfsFinding extends Conclusion {

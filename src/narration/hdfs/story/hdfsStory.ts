@@ -2,7 +2,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceActionInput, MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatJobSeconds } from '../../story/jobFaults.ts'
 import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
@@ -39,7 +39,7 @@ function measure(run: FinishedHdfsRun): RunMeasure[] {
   ]
 }
 
-function suggest(run: FinishedHdfsRun): SuggestedChange<MapReduceConfig> {
+function suggest(run: FinishedHdfsRun): SuggestedChange<MapReduceConfig, MapReduceActionInput> {
   const { end, changes } = run
   const [weakest] = listBlocksByLiveReplicas(end)
   if (end.networkPartition !== undefined)

@@ -36,7 +36,7 @@ export interface HdfsFileRequest {
   /** The same in every repetition of the run. */
   readonly id: string
   readonly command: HdfsUserCommand
-  readonly node: Address
+  readonly node: string
   /** Such as "The read of book.txt". */
   readonly subject: string
   readonly firstStep: number
@@ -52,12 +52,13 @@ export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): 
   const crashes = filterByKind(recording.steps, 'crash')
   return scenario.actions
     .flatMap((action, i) => {
-      const command = action as unknown as HdfsUserCommand
-      const node = (action.client ?? MAPREDUCE_CLIENT) as Address
+      if (!('file' in action)) return []
+      const command: HdfsUserCommand = action
+      const node = action.client ?? MAPREDUCE_CLIENT
       // A request to a crashed node has no step of its own, so it is placed at the crash.
       const crashStep = crashes.findLast((crash) => crash.node === node)?.index
       const { operation, invokedStep = crashStep, returnedStep = crashStep ?? 0 } = records.get(i) ?? {}
-      if (action.omitted || command.file === undefined || invokedStep === undefined) return []
+      if (action.omitted || invokedStep === undefined) return []
       return {
         id: identifyRequestByAction({ scenario }, i),
         command,

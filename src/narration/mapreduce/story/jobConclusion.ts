@@ -2,7 +2,6 @@ import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -67,7 +66,7 @@ export function concludeJob(run: FinishedJobRun): Conclusion {
 
 /** Whether more slots or replicas, and no action of the user, have changed where the map tasks read. */
 function isAboutLocality(run: FinishedJobRun): boolean {
-  const [now, before] = [run.scenario.config, run.originalScenario?.config as MapReduceConfig | undefined]
+  const [now, before] = [run.scenario.config, run.originalScenario?.config]
   const isEdited = before !== undefined && (now.slots !== before.slots || now.replication > before.replication)
   return (
     isEdited &&
@@ -86,7 +85,7 @@ const MAX_SCHEDULE_SIZE = { tasks: 12, workers: 8 }
  */
 function isAboutTime(run: FinishedJobRun): boolean {
   const { job, workers, wasted } = summarizeJobRun(run)
-  const [now, before] = [run.scenario.config, run.originalScenario?.config as typeof run.scenario.config | undefined]
+  const [now, before] = [run.scenario.config, run.originalScenario?.config]
   if (before && now.combiner !== before.combiner) return false
   if (run.changes.length === 0)
     return Boolean(before?.speculative && now.reducers === before.reducers && explainStragglerOfJob(run))

@@ -3,7 +3,7 @@ import { findByName } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { cacheByIdentity, sumOverItems } from '../../../protocols/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceAction, MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
 import { parseKeysWithValues } from '../../../protocols/mapreduce/data/pairs.ts'
@@ -21,7 +21,7 @@ import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-fu
 import type { FinishedRun } from '../../story/labStory.ts'
 import { formatKeyOrValue } from '../pairText.ts'
 
-export type FinishedJobRun = FinishedRun<MapReduceState, MapReduceConfig, MapReduceFact>
+export type FinishedJobRun = FinishedRun<MapReduceState, MapReduceConfig, MapReduceFact, MapReduceAction>
 
 /** A key with the list of values that its reducer received. */
 export interface ReducedKey {

@@ -195,7 +195,8 @@ export function concludeLostMesosTasks(run: FinishedMesosRun, tasks: Tasks): Con
   const isNamed = ({ change: { step, action } }: MesosExperiment) =>
     step?.kind === 'crash'
       ? step.node === last.agent && detection.includes('crash')
-      : action?.agent === last.agent || (step?.kind === 'partition' && detection.includes('partition'))
+      : (action?.do === 'removeAgent' && action.agent === last.agent) ||
+        (step?.kind === 'partition' && detection.includes('partition'))
   return {
     kind: 'tasksLost',
     claims: causes.filter(isNamed).map((cause) => claimOf(cause, findLossBy(cause))),

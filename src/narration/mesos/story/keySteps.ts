@@ -127,7 +127,7 @@ function explainCountedOffers({ recording }: FinishedMesosRun, { index, facts }:
 /** Explains why a share falls when the user adds an agent. */
 function describeAddedAgent(run: FinishedMesosRun): StoryStep[] {
   const change = run.changes.findLast(({ action }) => action.do === 'addAgent')
-  const name = (change?.action.agent as { name: string } | undefined)?.name
+  const name = change?.action.do === 'addAgent' ? change.action.agent.name : undefined
   const admission = run.facts('agentAdmitted')?.find(({ fact }) => fact.agent === name && !fact.isKnown)
   if (admission === undefined) return []
   const { index } = admission.step

@@ -239,7 +239,7 @@ function explainAgentChange(
 ): Sentence | undefined {
   const { action, step } = change
   if (action?.do === 'removeAgent' && !matters)
-    return say`Removing agent ${nodeInSentence(action.agent as string)} lost no task, because no task was running there`
+    return say`Removing agent ${nodeInSentence(action.agent)} lost no task, because no task was running there`
   if (action?.do !== 'addAgent') return undefined
   const name = step?.node as string
   const hosted = tasks.filter(({ agent }) => agent === name)

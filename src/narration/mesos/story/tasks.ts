@@ -6,7 +6,7 @@ import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { activeAgents } from '../../../protocols/mesos/master/allocationState.ts'
 import { type Resources, resourcesFit, subtractResources } from '../../../protocols/mesos/resources.ts'
 import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
-import type { MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
+import type { MesosAction, MesosConfig } from '../../../protocols/mesos/scenario/config.ts'
 import type { FrameworkTask, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { claimOf } from '../../causes/causeSentences.ts'
@@ -14,12 +14,14 @@ import { listCauses } from '../../causes/experimentEvidence.ts'
 import type { CausalClaim, FinishedRun, RunChange } from '../../story/labStory.ts'
 import { formatMesosTaskAfterOwner } from '../taskLabels.ts'
 
-export type FinishedMesosRun = FinishedRun<MesosNodeState, MesosConfig, MesosFact>
+export type FinishedMesosRun = FinishedRun<MesosNodeState, MesosConfig, MesosFact, MesosAction>
 export type MesosExperiment = FinishedMesosRun['experiments'][number]
 
 /** Claims the changes that a sentence has given as causes, if their experiments confirm them. */
-export const claimMesosCauses = (run: FinishedMesosRun, isNamed: (change: RunChange) => unknown): CausalClaim[] =>
-  listCauses(run).flatMap((experiment) => (isNamed(experiment.change) ? claimOf(experiment) : []))
+export const claimMesosCauses = (
+  run: FinishedMesosRun,
+  isNamed: (change: RunChange<unknown, MesosAction>) => unknown,
+): CausalClaim[] => listCauses(run).flatMap((experiment) => (isNamed(experiment.change) ? claimOf(experiment) : []))
 
 /** A task as its framework knows it, with what has really happened to its latest attempt on the agent. */
 export interface MesosTaskHistory extends FrameworkTask {

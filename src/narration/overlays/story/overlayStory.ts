@@ -62,7 +62,7 @@ function describeCanDimensions(now: OverlayConfig, before = now): string | undef
 
 const rulesOf = (run: FinishedOverlayRun, { scenario, originalScenario } = run): DhtStoryRules => ({
   guarantees: scenario.config.overlay === 'kademlia' ? [createReplicaGuarantee(run, 'k')] : [],
-  settingEffect: describeCanDimensions(scenario.config, originalScenario?.config as OverlayConfig | undefined),
+  settingEffect: describeCanDimensions(scenario.config, originalScenario?.config),
   formatMessage: (message) => formatOverlayMessage(message as OverlayMessage),
   findOwner: (frame, key) => new GlobalViewOfOverlay(frame as Frame<OverlayNodeState>).groundTruth.ownerOf(key),
   describeRouting: () => PRINCIPLES[scenario.config.overlay].routing,

@@ -1,8 +1,9 @@
+import type { Fact } from '../../../engine/kernel/fact.ts'
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
 import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { dhtNodesWithStatus, liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
-import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
+import type { OverlayAction, OverlayConfig } from '../../../protocols/overlays/config.ts'
 import { GlobalViewOfOverlay } from '../../../protocols/overlays/globalView.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
 import { listCauses, listMessagesLostByChange } from '../../causes/experimentEvidence.ts'
@@ -18,7 +19,7 @@ import { say } from '../../sentence.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
 import { createBadFinding, createFinding, type RunFinding } from '../../story/storyParts.ts'
 
-export type FinishedOverlayRun = FinishedRun<OverlayNodeState, OverlayConfig>
+export type FinishedOverlayRun = FinishedRun<OverlayNodeState, OverlayConfig, Fact, OverlayAction>
 
 const REASONS_FOR_JOIN = {
   can: 'the owner of its point gave it a zone',

@@ -1,6 +1,7 @@
 // States the outcome that a run is about, and chooses a second sentence that adds to it.
 
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { isMessageAction } from '../../../engine/run/commonActions.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
@@ -70,9 +71,7 @@ function findClaim(
     .find((one) => {
       if (one === undefined || one.fault !== action?.do || (one.message?.endStep ?? Infinity) < (step?.index ?? 0))
         return false
-      return action?.message === undefined
-        ? (action?.node ?? one.node) === one.node
-        : action.message === one.message?.id
+      return isMessageAction(action) ? action.message === one.message?.id : (action?.node ?? one.node) === one.node
     })
   const mechanism =
     obstacle && listAffectedSteps(run, experiment).find(({ index }) => index === obstacle.message?.endStep)

@@ -1,9 +1,10 @@
+import type { Fact } from '../../../engine/kernel/fact.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumConfig } from '../../../protocols/quorum/config.ts'
 import type { QuorumOperationVerdict } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import { formatReplicaValue, type QuorumNodeState, truncateQuorumLabel } from '../../../protocols/quorum/messages.ts'
 import type { ReplicaValueOrNil } from '../../../protocols/quorum/versions.ts'
@@ -11,7 +12,7 @@ import { say } from '../../sentence.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
 import { outcomeInSentence, type RunFinding } from '../../story/storyParts.ts'
 
-export type FinishedQuorumRun = FinishedRun<QuorumNodeState, QuorumConfig>
+export type FinishedQuorumRun = FinishedRun<QuorumNodeState, QuorumConfig, Fact, QuorumAction>
 
 /** A clause about one node. Nodes with the same words before and after them share a clause. */
 export interface ReplicaObstacle {

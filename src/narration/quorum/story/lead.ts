@@ -1,6 +1,7 @@
 // Chooses the outcome that a run is about.
 
 import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { isMessageAction } from '../../../engine/run/commonActions.ts'
 import { filterByKind, findById, isEmptyRecord } from '../../../engine/text/collections.ts'
 import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { listCauses, listMessagesLostByChange } from '../../causes/experimentEvidence.ts'
@@ -106,7 +107,7 @@ function explainSlowRequest(run: FinishedQuorumRun): QuorumLead | undefined {
     const fast = findById(listQuorumFindings(repeated), slow?.id)
     if (!slow || !fast) continue
     const [now, before] = [durationOf(run, slow.operation), durationOf(repeated, fast.operation)]
-    const delayed = change.action?.do === 'delay' ? recording.message(Number(change.action.message)) : undefined
+    const delayed = change.action?.do === 'delay' ? recording.message(change.action.message) : undefined
     const messages = (
       delayed ? [delayed] : listMessagesLostByChange(run, experiment).map(({ message }) => message)
     ).filter(
@@ -142,7 +143,9 @@ function explainHarmlessChange(run: FinishedQuorumRun): QuorumLead | undefined {
   const absorbedBy = (cause: Sentence): QuorumLead => ({ ...createFinding('noEffect', outcome, cause), experiment })
   if (action.do === 'wipe' && step.before?.role === 'replica' && isEmptyRecord(step.before.copies))
     return absorbedBy(say`the replica had not stored any value yet`)
-  const message = recording.message(Number(action.message)) ?? listMessagesLostByChange(run, experiment)[0]?.message
+  const message =
+    (isMessageAction(action) ? recording.message(action.message) : undefined) ??
+    listMessagesLostByChange(run, experiment)[0]?.message
   const findings = listQuorumFindings(run)
   const later = findings.filter((finding) => finding.step > step.index)
   const { operation, kind = '' } = message ? quorumMessageOf(message) : {}

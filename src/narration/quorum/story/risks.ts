@@ -3,10 +3,9 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { ascendingBy, isNotUndefined, withoutItem, withoutItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
-import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import type { QuorumActionInput, QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { isPutRequest, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { type QuorumPutRequest, valueStoredOnReplica } from '../../../protocols/quorum/messages.ts'
@@ -24,7 +23,7 @@ export interface QuorumRisk extends OperationFinding {
   /** The guarantee that holds without this risk. */
   readonly otherwise: string
   /** Actions after which the failure happens. */
-  readonly demonstration?: SuggestedChange<QuorumConfig> | undefined
+  readonly demonstration?: SuggestedChange<QuorumConfig, QuorumActionInput> | undefined
 }
 
 /** Returns the risks at the end of a run, the most serious first. */
@@ -40,33 +39,38 @@ export function listNewQuorumRisks(run: FinishedQuorumRun): QuorumRisk[] {
 /** Returns the key, its replicas and the clients for further requests. */
 function prepareRequests(run: FinishedQuorumRun) {
   const { operations } = run.end
-  const { key, replicas = [], newest } = inspectFinalReplicas(run) ?? {}
+  const { key = '', replicas = [], newest } = inspectFinalReplicas(run) ?? {}
   // A crashed client counts too. Otherwise its crash would seem to remove a risk.
   const writer = String(operations.findLast(isPutRequest)?.node ?? 'writer')
   const other = operations.findLast(({ node }) => node !== writer)?.node
   const reader = String(other ?? (writer === 'reader' ? 'client' : 'reader'))
   const value = `${newest?.value ?? 'v0'}`.slice(0, 50).replace(/\d{0,9}$/, (digits) => `${Number(digits || 1) + 1}`)
-  return { key, replicas, put: { do: 'put', client: writer, key, value }, get: { do: 'get', client: reader, key } }
+  return {
+    key,
+    replicas,
+    put: { do: 'put', client: writer, key, value },
+    get: { do: 'get', client: reader, key },
+  } as const
 }
 
 /** Returns the first replicas that have enough votes together. */
 const takeQuorum = (replicas: readonly string[], size: number, { votes }: QuorumConfig): string[] =>
   replicas.filter((_, i) => countVotes(replicas.slice(0, i), votes) < size)
 
-const recoverAll = ({ end }: FinishedQuorumRun): ScenarioAction[] =>
-  end.addresses.flatMap((node) => (isNodeUp(end, node) ? [] : { do: 'recover', node }))
+const recoverAll = ({ end }: FinishedQuorumRun): QuorumActionInput[] =>
+  end.addresses.flatMap((node) => (isNodeUp(end, node) ? [] : { do: 'recover', node: String(node) }))
 
 function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
   const { config, instead = {} } = run.scenario
   const { scheme, ackAfter, sloppy, unreachable, nodes } = config
-  const { key, replicas, put, get } = prepareRequests(run)
+  const { replicas, put, get } = prepareRequests(run)
   const n = totalReplicaVotes(config)
-  if (key === undefined || n === 1) return undefined
+  if (replicas.length === 0 || n === 1) return undefined
   const createRisk = (
     outcome: string,
     cause: string,
     label: string,
-    actions: ScenarioAction[] | false,
+    actions: QuorumActionInput[] | false,
   ): QuorumRisk => ({
     ...createBadFinding('guaranteeLost', outcome, [cause]),
     otherwise: scheme === 'leader' ? 'an acknowledged write survives a failover' : 'the quorums always overlap',
@@ -75,15 +79,16 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
       : undefined,
   })
   // A client that has sent no request yet is not in the network. Its request names its side with `beside`.
-  const isolate = (names: readonly string[], client: string) => {
-    const side = run.end.addresses.filter((name) => name === client || names.includes(String(name)))
-    return { do: 'partition', groups: [side, withoutItems(run.end.addresses, side)] }
+  const isolate = (names: readonly string[], client: string): QuorumActionInput => {
+    const nodes = run.end.addresses.map(String)
+    const side = nodes.filter((name) => name === client || names.includes(name))
+    return { do: 'partition', groups: [side, withoutItems(nodes, side)] }
   }
   if (scheme === 'leader') {
     const response = run.recording.messages.findLast(({ message }) => fieldsOf<QuorumMessage>(message).kind === 'reply')
     const cause = 'with F = 0, the leader acknowledges it before any follower has it'
     const leader = String(response?.from ?? replicas[0])
-    const actions = [
+    const actions: QuorumActionInput[] = [
       isolate([leader], put.client),
       { ...put, beside: leader },
       { do: 'crash', node: leader },
@@ -110,7 +115,7 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
   const candidates = w + r <= n || isLocal ? replicas : [...replicas, ...withoutItems(nodes, replicas)]
   const from = takeQuorum(candidates, w + r > n && isLocal ? 1 : r, config)
   const canWrite = isLocal || countVotes(withoutItems(candidates, from), config.votes) >= w
-  const actions = [
+  const actions: QuorumActionInput[] = [
     isolate(from, get.client),
     { ...put, beside: withoutItems(candidates, from)[0] },
     { ...get, beside: from[0] },
@@ -121,7 +126,7 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
 function findStaleReadQuorum(run: FinishedQuorumRun): QuorumRisk | undefined {
   const { end, recording, scenario } = run
   const { config } = scenario
-  const { key = '', replicas, get } = prepareRequests(run)
+  const { key, replicas, get } = prepareRequests(run)
   const written = findLastAcknowledgedWrite(run, key)
   if (config.scheme !== 'quorum' || written === undefined) return undefined
   const version = versionWrittenByPut(written)
@@ -146,7 +151,7 @@ function findStaleReadQuorum(run: FinishedQuorumRun): QuorumRisk | undefined {
       label: `Read from ${names}`,
       actions: [
         ...recoverAll(run).filter(({ node }) => node === get.client),
-        ...(end.networkPartition ? [{ do: 'heal' }] : []),
+        ...(end.networkPartition ? [{ do: 'heal' } as const] : []),
         { ...get, from },
       ],
     },
@@ -191,7 +196,7 @@ function findMissingSpare(run: FinishedQuorumRun): QuorumRisk | undefined {
     spare < 0
       ? `${subject} would fail`
       : `${subject} would fail if ${missing.length > 0 ? 'one more' : 'one'} replica crashed`
-  const crash = spare < 0 ? [] : [{ do: 'crash', node }]
+  const crash: QuorumActionInput[] = spare < 0 || node === undefined ? [] : [{ do: 'crash', node }]
   return {
     ...createBadFinding(
       'noSpare',

@@ -1,13 +1,13 @@
 import type { Step } from '../../../engine/record/step.ts'
 import { latestMembershipKnownToServer } from '../../../protocols/raft/cluster.ts'
-import type { RaftConfig } from '../../../protocols/raft/config.ts'
+import type { RaftAction, RaftConfig } from '../../../protocols/raft/config.ts'
 import type { RaftFact } from '../../../protocols/raft/facts.ts'
 import { lastLogIndex, lastLogTerm, logIncludingSnapshot, logTermAt } from '../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftNodeState, RaftRequestId, RaftServerState } from '../../../protocols/raft/state.ts'
 import type { FinishedRun } from '../../story/labStory.ts'
 import { formatServerTallyWithNoun } from '../phrases.ts'
 
-export type FinishedRaftRun = FinishedRun<RaftNodeState, RaftConfig, RaftFact>
+export type FinishedRaftRun = FinishedRun<RaftNodeState, RaftConfig, RaftFact, RaftAction>
 
 export type RaftServerStep = Step<RaftNodeState> & {
   readonly node: string

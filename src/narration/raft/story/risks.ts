@@ -2,11 +2,10 @@
 
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { findRaftLeader, latestMembershipKnownToServer } from '../../../protocols/raft/cluster.ts'
-import type { RaftConfig } from '../../../protocols/raft/config.ts'
+import type { RaftActionInput, RaftConfig } from '../../../protocols/raft/config.ts'
 import { joinSentences, say } from '../../sentence.ts'
 import type { SuggestedChange } from '../../story/labStory.ts'
 import { type RunFinding, stepOfFirstChange } from '../../story/storyParts.ts'
@@ -103,23 +102,23 @@ function planViolation(
   { end, scenario }: FinishedRaftRun,
   cluster: Cluster,
   rule: string,
-): ScenarioAction[] | undefined {
+): RaftActionInput[] | undefined {
   const { leader, members, down, spare, clients, isHeld } = cluster
   const [first, second] = withoutItems(members, [leader, ...down])
   const [client, otherClient] = clients
   if (!first || !second || spare < 1 || !client || end.networkPartition || isHeld || scenario.config.preVote)
     return undefined
-  const isolate = (...nodes: string[]) => ({
+  const isolate = (...nodes: string[]): RaftActionInput => ({
     do: 'partition',
-    groups: [nodes, withoutItems([...end.addresses], nodes)],
+    groups: [nodes, withoutItems(end.addresses.map(String), nodes)],
   })
-  const timeout = (node: string) => ({ do: 'timeout', node })
-  const put = { do: 'put', client, key: 'z', value: '1' }
-  const restarts = withoutItems(members, [first, second, ...down]).flatMap((node) => [
+  const timeout = (node: string): RaftActionInput => ({ do: 'timeout', node })
+  const put = { do: 'put', client, key: 'z', value: '1' } as const
+  const restarts = withoutItems(members, [first, second, ...down]).flatMap((node): RaftActionInput[] => [
     { do: 'crash', node },
     { do: 'recover', node },
   ])
-  const voteTwice = (between: ScenarioAction[]) => [
+  const voteTwice = (between: RaftActionInput[]): RaftActionInput[] => [
     { do: 'hold' },
     isolate(second),
     timeout(first),
@@ -127,7 +126,7 @@ function planViolation(
     ...between,
     timeout(second),
   ]
-  const plans: Record<string, ScenarioAction[] | undefined> = {
+  const plans: Record<string, RaftActionInput[] | undefined> = {
     'vote.once': voteTwice([]),
     'restart.vote': voteTwice(restarts),
     'vote.complete': [isolate(first), { ...put, via: leader }, { do: 'heal' }, timeout(first)],

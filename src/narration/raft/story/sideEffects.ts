@@ -2,6 +2,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { isAction, isMessageAction } from '../../../engine/run/commonActions.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { type NamedRaftServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
 import { lastLogIndex } from '../../../protocols/raft/log.ts'
@@ -27,7 +28,7 @@ interface RaftExplanation {
 export function explainRaftChange(run: FinishedRaftRun, experiment: RaftExperiment): RaftExplanation | undefined {
   const { action, step } = experiment.change
   if (!action || !step) return compareElections(run, experiment)
-  if (action.message !== undefined) return explainMessageFault(run, experiment)
+  if (isMessageAction(action)) return explainMessageFault(run, experiment)
   const name = nodeInSentence(step.node ?? '')
   const state = run.end.state(step.node ?? '')
   const explain = (says: Sentence) => ({ says, claim: claimOf(experiment) })
@@ -86,13 +87,14 @@ export function explainRaftCatchUp(
 function explainMessageFault(run: FinishedRaftRun, experiment: RaftExperiment): RaftExplanation | undefined {
   const { recording } = run
   const { action, step } = experiment.change
-  const record = recording.message(Number(action?.message))
-  if (!action || !step || !record || action.do === 'deliver') return undefined
+  if (!isAction(action, 'drop', 'delay', 'duplicate')) return undefined
+  const record = recording.message(action.message)
+  if (!step || !record) return undefined
   const message = record.message as RaftMessage
   const isReply = ['vote', 'preVote', 'appended', 'reply', 'redirect'].includes(message.kind)
   const [caller, callee] = isReply ? [record.to, record.from] : [record.from, record.to]
   const isVote = message.kind === 'vote' || message.kind === 'requestVote'
-  const adjective = { drop: 'lost', delay: 'delayed' }[action.do] ?? 'duplicated'
+  const adjective = { drop: 'lost', delay: 'delayed', duplicate: 'duplicated' }[action.do]
   const fault = say`The ${adjective} ${isReply ? 'reply' : 'message'} from ${nodeInSentence(record.from)} to ${nodeInSentence(record.to)}`
   const arrivalStep = record.lost ? Infinity : record.endStep
   const findWinner = (one: FinishedRaftRun) =>

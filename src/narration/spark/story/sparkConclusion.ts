@@ -4,7 +4,7 @@ import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { KeyStepSubjects } from '../../../engine/scenario/scenario.ts'
 import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { SparkConfig } from '../../../protocols/spark/config.ts'
+import type { SparkAction, SparkConfig } from '../../../protocols/spark/config.ts'
 import type { SparkFact } from '../../../protocols/spark/facts.ts'
 import { isInternalAction, returnsRecords } from '../../../protocols/spark/program/actions.ts'
 import type { Rdd } from '../../../protocols/spark/program/types.ts'
@@ -36,7 +36,7 @@ import {
 import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
 import { formatCacheAndShuffleFileCounts, formatRddName, formatRddPartition } from '../phrases.ts'
 
-export type FinishedSparkRun = FinishedRun<SparkNodeState, SparkConfig, SparkFact>
+export type FinishedSparkRun = FinishedRun<SparkNodeState, SparkConfig, SparkFact, SparkAction>
 
 interface AboutPartition {
   readonly partition?: { readonly rdd: number }

@@ -1,10 +1,11 @@
+import type { Fact } from '../../../engine/kernel/fact.ts'
 import { distinctItems, includesKind, withoutItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatJobFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { QuorumGetResult, QuorumRequest } from '../../../protocols/quorum/messages.ts'
-import type { CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
+import type { CombinedSystemsAction, CombinedSystemsConfig } from '../../../protocols/stack/config.ts'
 import { formatRequestBetweenLayers, type RequestBetweenLayers } from '../../../protocols/stack/layerRequests.ts'
 import {
   getMapReduceClusterInStack,
@@ -29,7 +30,7 @@ import {
 import type { CauseExperiment, Conclusion, FinishedRun, OutcomePart } from '../../story/labStory.ts'
 import { outcomeInSentence } from '../../story/storyParts.ts'
 
-export type FinishedStackRun = FinishedRun<unknown, CombinedSystemsConfig>
+export type FinishedStackRun = FinishedRun<unknown, CombinedSystemsConfig, Fact, CombinedSystemsAction>
 
 interface Finding {
   readonly kind: string

@@ -2,7 +2,7 @@ import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.t
 import { distinctItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import { ConfiguredThreadProgram } from '../../../protocols/threads/code.ts'
-import type { ThreadProgramName, ThreadsConfig } from '../../../protocols/threads/config.ts'
+import type { ThreadProgramName, ThreadsAction, ThreadsConfig } from '../../../protocols/threads/config.ts'
 import type { ThreadLabFact } from '../../../protocols/threads/facts.ts'
 import type { ThreadsOutcome, ThreadViolation } from '../../../protocols/threads/releasedCodes.ts'
 import { type ThreadStatus, ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
@@ -15,7 +15,7 @@ import type { CauseExperiment, Conclusion, FinishedRun, RunChange } from '../../
 import { formatThreadsOutcome } from '../outcomeText.ts'
 import { describeWhatThreadWaitsFor } from '../stuck.ts'
 
-export type FinishedThreadsRun = FinishedRun<ThreadsNodeState, ThreadsConfig, ThreadLabFact>
+export type FinishedThreadsRun = FinishedRun<ThreadsNodeState, ThreadsConfig, ThreadLabFact, ThreadsAction>
 
 /** For each program, its correct variant and the reason why that variant works in every interleaving. */
 export const CORRECT_THREAD_VARIANTS: Readonly<Record<ThreadProgramName, readonly [variant: string, reason: string]>> =

@@ -5,7 +5,7 @@ import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.t
 import { indexItemsBy } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { WebTiersConfig } from '../../../protocols/tiers/config.ts'
+import type { WebTiersAction, WebTiersConfig } from '../../../protocols/tiers/config.ts'
 import type { WebTiersFact } from '../../../protocols/tiers/facts.ts'
 import { SLOW_REPLY_THRESHOLD_ms, WEB_SERVER_TIMEOUT_ms } from '../../../protocols/tiers/latencies.ts'
 import {
@@ -26,7 +26,7 @@ import {
 } from '../../sentence.ts'
 import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
 
-export type FinishedWebTiersRun = FinishedRun<WebTiersNodeState, WebTiersConfig, WebTiersFact>
+export type FinishedWebTiersRun = FinishedRun<WebTiersNodeState, WebTiersConfig, WebTiersFact, WebTiersAction>
 
 type Message = MessageRecord & { readonly message: WebTiersMessage }
 

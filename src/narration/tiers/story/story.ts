@@ -11,7 +11,6 @@ import {
   maxOverItems,
 } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import type { WebTiersConfig } from '../../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import {
@@ -136,8 +135,7 @@ function explainHarmlessChange(run: FinishedWebTiersRun): Remark | undefined {
 function describeLostGuarantee(run: FinishedWebTiersRun, kind: string | undefined): Remark | undefined {
   const { replicas } = run.scenario.config
   const isHarmed = WEB_REQUEST_ENDINGS.indexOf(kind ?? '') >= WEB_REQUEST_ENDINGS.indexOf('secondTier')
-  if (isHarmed || replicas >= ((run.originalScenario?.config as WebTiersConfig | undefined) ?? { replicas }).replicas)
-    return undefined
+  if (isHarmed || replicas >= (run.originalScenario?.config.replicas ?? replicas)) return undefined
   return {
     says: say`With ${formatCount(replicas, 'replica')} per shard, ${wrongValueInSentence(`${replicas > 1 ? `${replicas} crashes` : 'a single crash'} can now send a shard’s reads to the database`)}.`,
     named: listCauses(run).filter(({ change }) => change.settings?.includes('config.replicas')),

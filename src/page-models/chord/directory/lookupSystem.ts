@@ -3,7 +3,7 @@ import { Kernel } from '../../../engine/kernel/kernel.ts'
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Address, ProtocolBehavior } from '../../../engine/kernel/role.ts'
 import { DEFAULT_NETWORK } from '../../../engine/network/network.ts'
-import { SCENARIO_SCHEMA_VERSION, type Scenario } from '../../../engine/scenario/scenario.ts'
+import { SCENARIO_SCHEMA_VERSION } from '../../../engine/scenario/scenario.ts'
 import { addToCount } from '../../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../../narration/chord/protocol.ts'
 import {
@@ -11,7 +11,7 @@ import {
   centralDirectoryBehavior,
   createCentralDirectoryNodes,
 } from '../../../protocols/chord/centralDirectory.ts'
-import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordConfig, ChordScenario } from '../../../protocols/chord/config.ts'
 import { initialRingIdentifiers } from '../../../protocols/chord/initialNodes.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
@@ -65,7 +65,7 @@ export function buildLookupSystem({ design, nodes, trouble }: LookupSystemSpec):
   if (design === 'directory') {
     return assemble(centralDirectoryBehavior, createCentralDirectoryNodes(ids), ids, () => [nodes])
   }
-  const scenario: Scenario = {
+  const scenario: ChordScenario = {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'chord',
     title: '',

@@ -23,6 +23,7 @@ function keyPlacementFacts(state: KeyPlacementSectionState) {
   return {
     keys: keys.length,
     nodes: after.length,
+    nodeIds: after,
     modulo: {
       moved: modulo.moved.size,
       node: nodeByModuloHashing(state.key, after.length),

@@ -3,6 +3,7 @@ import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import { type Microseconds, secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { distinctItems, sampleEvenly } from '../../../engine/text/collections.ts'
+import type { ChordActionInput } from '../../../protocols/chord/config.ts'
 import {
   type ChordCommand,
   type ChordMessage,
@@ -50,7 +51,7 @@ interface PendingLookup {
 
 /** A ring under churn. It runs Zave's corrected protocol, because the original protocol can break for good. */
 export class LiveChord extends LiveSystem<LiveChordSetting, LiveChordFigureState> {
-  readonly #kernel: LiveKernel<ChordState, ChordMessage, ChordTimer, ChordCommand>
+  readonly #kernel: LiveKernel<ChordState, ChordMessage, ChordTimer, ChordCommand, ChordActionInput>
   readonly #lookups = new Map<OperationId, PendingLookup>()
   /** The nodes that the user has crashed. They stay in the figure, so that the user can recover them. */
   readonly #crashedByUser = new Set<DhtId>()

@@ -4,6 +4,7 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { createArray, findByName, namesOfItems, withoutItems } from '../../../engine/text/collections.ts'
 import { isAwaitingBlockReports } from '../../../protocols/hdfs/namenode/blockReports.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceActionInput } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import { type MapReduceState, type MapReduceWorkerState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -43,7 +44,7 @@ interface StoredFile {
 
 /** An HDFS cluster with rounds of failures: a datanode restarts, then one disk fails, and then two disks at once. */
 export class LiveHdfs extends LiveSystem<LiveHdfsSetting, LiveHdfsFigureState> {
-  readonly #kernel: LiveKernel<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand>
+  readonly #kernel: LiveKernel<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceCommand, MapReduceActionInput>
   readonly #design: LiveHdfsDesign | undefined
   readonly #files: StoredFile[]
   #keepsIncidentUntil_s = 0

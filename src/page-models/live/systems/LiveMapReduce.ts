@@ -2,9 +2,9 @@ import { sum } from 'd3-array'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { findOperationById } from '../../../engine/kernel/world.ts'
 import { ScenarioRun } from '../../../engine/run/run.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { createArray } from '../../../engine/text/collections.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceAction } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceCommand, MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
@@ -124,9 +124,9 @@ export class LiveMapReduce extends LiveSystem<LiveMapReduceSetting, LiveMapReduc
       this.#act({ do: 'slow', node, factor: this.slowdownOf(node) })
   }
 
-  #act(action: ScenarioAction): void {
+  #act(action: Extract<MapReduceAction, { node: string }>): void {
     const job = this.#job
-    if (job === undefined || job.ended_s !== undefined || !job.workers.includes(action.node as string)) return
+    if (job === undefined || job.ended_s !== undefined || !job.workers.includes(action.node)) return
     const timed = { ...action, at_step: job.run.kernel.steps, at_ms: Math.floor(this.#elapsed_s() * 1000) }
     job.run.add(timed, job.draft.actions.push(timed) - 1)
     while (job.run.stepUserAction());

@@ -1,6 +1,7 @@
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { Microseconds } from '../../../engine/kernel/time.ts'
 import { createArray, createRecord, withoutItems } from '../../../engine/text/collections.ts'
+import type { QuorumActionInput } from '../../../protocols/quorum/config.ts'
 import {
   type QuorumCommand,
   type QuorumGetResult,
@@ -54,7 +55,7 @@ const versionOf = (value: string | undefined) => Number(value?.slice(1) ?? 0)
 
 /** One key on N replicas. At the start, replica N2 is down and replica N4 is slow. */
 export class LiveQuorum extends LiveSystem<LiveQuorumSetting, LiveQuorumFigureState> {
-  readonly #kernel: LiveKernel<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand>
+  readonly #kernel: LiveKernel<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumCommand, QuorumActionInput>
   readonly #pending = new Map<OperationId, PendingRequest>()
   readonly #traced = { put: { id: 0, until_us: 0 }, get: { id: 0, until_us: TRACE_INTERVAL_us / 2 } }
   #writeCount = 0

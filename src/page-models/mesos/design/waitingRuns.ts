@@ -1,13 +1,10 @@
 import { Recorder } from '../../../engine/record/recorder.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
-import {
-  createMesosExperimentScenario,
-  type MesosActionInput,
-  type MesosConfigInput,
-} from '../../../experiments/mesos/runCluster.ts'
+import { createMesosExperimentScenario, type MesosConfigInput } from '../../../experiments/mesos/runCluster.ts'
 import { getOrCompute } from '../../../protocols/collections.ts'
 import { mesosProtocol } from '../../../protocols/mesos/protocol.ts'
 import { getMesosOperationsAbout, utilizationOfMesosCluster } from '../../../protocols/mesos/result.ts'
+import type { MesosActionInput } from '../../../protocols/mesos/scenario/config.ts'
 
 const agents = { count: 3, cpus: 4, mem_gb: 8 }
 const task = { cpus: 4, mem_gb: 4 }

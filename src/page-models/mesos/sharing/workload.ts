@@ -1,8 +1,9 @@
 import { RandomStream } from '../../../engine/kernel/random.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { createArray } from '../../../engine/text/collections.ts'
-import { createMesosExperimentScenario, type MesosActionInput } from '../../../experiments/mesos/runCluster.ts'
+import { createMesosExperimentScenario } from '../../../experiments/mesos/runCluster.ts'
 import { sumOfField } from '../../../protocols/collections.ts'
+import type { MesosActionInput } from '../../../protocols/mesos/scenario/config.ts'
 
 /** The length of the run that the page shows. */
 export const CLUSTER_SHARING_DURATION_s = 300

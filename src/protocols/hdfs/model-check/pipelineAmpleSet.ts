@@ -1,11 +1,12 @@
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
+import type { MapReduceAction } from '../../mapreduce/config.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../mapreduce/messages.ts'
 import { type MapReduceState, type MapReduceWorkerState, NAMENODE } from '../../mapreduce/state.ts'
 import type { HdfsMessageOf } from '../messages.ts'
 import type { NamenodeState } from '../state.ts'
 
-type Context = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
+type Context = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceAction>
 type Message = PendingMessage<MapReduceMessage>
 
 /**

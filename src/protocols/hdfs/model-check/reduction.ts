@@ -1,7 +1,7 @@
 import type { ModelCheckBounds, StateSpaceReductionRules } from '../../../engine/checker/modelCheckSpec.ts'
 import type { World } from '../../../engine/kernel/world.ts'
-import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { mapRecordValues } from '../../collections.ts'
+import type { MapReduceAction, MapReduceScenario } from '../../mapreduce/config.ts'
 import type { MapReduceMessage, MapReduceOperation, MapReduceTimer } from '../../mapreduce/messages.ts'
 import type { MapReduceState } from '../../mapreduce/state.ts'
 import type { RecordAppendProgress } from '../state.ts'
@@ -15,10 +15,10 @@ const JOB_PROPERTIES = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCo
 
 /** Returns the model checker's reduction rules for a scenario without a MapReduce job. */
 export function createHdfsStateSpaceReduction(
-  scenario: Scenario,
+  scenario: MapReduceScenario,
   property: string | undefined,
   { losses, duplicates, crashes, timeouts }: ModelCheckBounds,
-): StateSpaceReductionRules<MapReduceState, MapReduceMessage, MapReduceTimer> {
+): StateSpaceReductionRules<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceAction> {
   const isFaultFree = losses + duplicates + crashes + timeouts === 0
   const reads = countActions(scenario, 'read')
   const hasNothingToCheck =
@@ -40,8 +40,8 @@ export function createHdfsStateSpaceReduction(
 }
 
 /** Returns how often an action with this verb can happen in one run. */
-function countActions({ actions, may = [] }: Scenario, verb: string): number {
-  const hasVerb = (action: ScenarioAction) => action.do === verb
+function countActions({ actions, may = [] }: MapReduceScenario, verb: string): number {
+  const hasVerb = (action: MapReduceAction) => action.do === verb
   return may.some(hasVerb) ? Number.POSITIVE_INFINITY : actions.filter(hasVerb).length
 }
 

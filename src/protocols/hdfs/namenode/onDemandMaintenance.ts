@@ -7,9 +7,8 @@ import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { isJobRunning, type MapReduceCluster, mapReduceClusterOf } from '../../mapreduce/cluster.ts'
-import type { MapReduceConfig } from '../../mapreduce/config.ts'
+import type { MapReduceScenario } from '../../mapreduce/config.ts'
 import type { MapReduceCommand } from '../../mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../../mapreduce/state.ts'
 import type { NamenodeState } from '../state.ts'
@@ -50,11 +49,11 @@ export function hasRepairableFileOrBlock(world: World<MapReduceState>, cluster: 
   )
 }
 
-function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, scenario: Scenario): boolean {
+function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, scenario: MapReduceScenario): boolean {
   const { namenode: n, workers } = cluster
   if (hasLeasedFile(n)) return hasRepairableFileOrBlock(world, cluster)
   if (isNodeUp(world, MAPREDUCE_MASTER) && isJobRunning(cluster)) {
-    const { heartbeat_s } = scenario.config as MapReduceConfig
+    const { heartbeat_s } = scenario.config
     const hasStaleDatanode = Object.values(n.datanodes).some(
       ({ alive, heard }) => !alive && (n.tick - heard) * heartbeat_s >= STALE_s,
     )
@@ -72,9 +71,9 @@ function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, sc
  */
 export function nextBlockMaintenanceStartCommand(
   world: World<MapReduceState>,
-  scenario: Scenario,
+  scenario: MapReduceScenario,
 ): KernelInstruction<MapReduceCommand> | undefined {
-  if ((scenario.config as MapReduceConfig).input === undefined) return undefined
+  if (scenario.config.input === undefined) return undefined
   const cluster = mapReduceClusterOf(world)
   const node = cluster.namenode.isOnDemand
     ? cluster.workers.find(({ isUp, state }) => isUp && !state.reportsBlocks)?.name
@@ -103,10 +102,10 @@ export function shouldWaitForBlockMaintenance(world: World<MapReduceState>, clus
 export function isRepairBlockedByPartition(
   world: World<MapReduceState>,
   waited_us: number,
-  { config }: Scenario,
+  { config }: MapReduceScenario,
 ): boolean {
   if (world.networkPartition === undefined) return false
-  const { heartbeat_s, timeout_s } = config as MapReduceConfig
+  const { heartbeat_s, timeout_s } = config
   if (waited_us / 1e6 <= MAX_BLOCKED.heartbeats * heartbeat_s + MAX_BLOCKED.timeouts * timeout_s) return false
   const cluster = mapReduceClusterOf(world)
   const isCopying = cluster.namenode.lacking?.some(

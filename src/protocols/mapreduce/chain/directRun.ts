@@ -2,13 +2,20 @@ import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import { createArray } from '../../../engine/text/collections.ts'
 import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask, type JobProcessingOptions } from '../data/taskExecution.ts'
-import type { MapOutputPartition } from '../state.ts'
+import type { MapOutputPartition, UserJobFunctions } from '../state.ts'
 import { type JobInputFile, type JobPositionInChain, type MapReduceClientState, nameOfOutputFile } from '../state.ts'
 import { enforceMapOutputSizeLimit, enforceReduceOutputSizeLimit } from '../user-functions/outputLimit.ts'
 import { catchUserFunctionError, UserFunctionError } from '../user-functions/sandbox.ts'
 import { findExceededChainLimit } from './limits.ts'
 
 const UNSPLIT = Number.MAX_SAFE_INTEGER
+
+/** Receives the output of a job's map function. `job` is the job's number, if it is part of a chain. */
+export type MapOutputObserver = (
+  functions: UserJobFunctions | undefined,
+  output: readonly MapOutputPartition[],
+  job?: number,
+) => void
 
 /**
  * Runs one map task on each whole input file, and returns the partitions of each task. Throws a `UserFunctionError` if
@@ -31,8 +38,10 @@ function computeOutputFiles(
   input: readonly JobInputFile[],
   shape: JobProcessingOptions,
   position: JobPositionInChain,
+  onMapOutput: MapOutputObserver,
 ): JobInputFile[] {
   const mapOutputs = runMapOnUnsplitFiles(input, shape)
+  onMapOutput(shape.own, mapOutputs.flat(), position.job)
   return createArray(shape.reducers, (reducer) => {
     const pieces = mapOutputs.flatMap((output) => output[reducer] ?? [])
     const { output } = enforceReduceOutputSizeLimit(executeReduceTask(pieces, pieces.length, shape.own), { shape })
@@ -46,16 +55,16 @@ export type JobWithInput = Pick<MapReduceClientState, 'input' | 'map' | 'own'>
  * Returns the last job of the client's chain with its input, which is computed by running the earlier jobs one after
  * the other without a combiner. Returns undefined if one of them fails or exceeds a limit.
  */
-export function computeInputOfLastChainedJob({
-  chain,
-  ...first
-}: JobWithInput & Pick<MapReduceClientState, 'chain'>): JobWithInput | undefined {
+export function computeInputOfLastChainedJob(
+  { chain, ...first }: JobWithInput & Pick<MapReduceClientState, 'chain'>,
+  onMapOutput: MapOutputObserver,
+): JobWithInput | undefined {
   if (chain === undefined) return first
   const jobCount = chain.jobs.length
   let { input, map } = first
   for (const [i, { functions, reducers }] of chain.jobs.slice(0, -1).entries()) {
     const shape = { map, own: functions, combiner: false, partitioner: chain.partitioner, reducers }
-    const output = catchUserFunctionError(() => computeOutputFiles(input, shape, { job: i + 1, jobCount }))
+    const output = catchUserFunctionError(() => computeOutputFiles(input, shape, { job: i + 1, jobCount }, onMapOutput))
     if (output instanceof UserFunctionError) return undefined
     const sizes = output.map(({ data }) => data.length)
     if (findExceededChainLimit(sizes, { jobCount, reducers: 1, blockBytes: UNSPLIT, splitBytes: UNSPLIT }))

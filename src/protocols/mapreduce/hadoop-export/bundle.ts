@@ -1,5 +1,4 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { MapReduceConfig } from '../config.ts'
+import type { MapReduceScenario } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import { inputModeOfMapFunction } from '../settings.ts'
 import { type ExportedJob, exportedJobsOf, type HadoopStreamingFiles } from './exportedJobs.ts'
@@ -10,8 +9,8 @@ import { hadoopStreamingScript, localPipelineScript } from './shellScripts.ts'
  * Exports a job or a chain of jobs as Node.js scripts that read and write lines, with shell scripts to run them locally
  * or on Hadoop.
  */
-export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingFiles {
-  const config = scenario.config as MapReduceConfig
+export function createHadoopStreamingFiles(scenario: MapReduceScenario): HadoopStreamingFiles {
+  const config = scenario.config
   const jobs = exportedJobsOf(config)
   const input = Object.fromEntries(
     jobInputFiles(config, scenario.files).map(({ name, data }) => [`input/${name}`, data]),
@@ -33,7 +32,7 @@ export function createHadoopStreamingFiles(scenario: Scenario): HadoopStreamingF
 }
 
 function formatExportedJobReadme(
-  { title, without = [], instead = {} }: Scenario,
+  { title, without = [], instead = {} }: MapReduceScenario,
   jobs: readonly ExportedJob[],
 ): string {
   const hasChangedLines = without.length + Object.keys(instead).length > 0

@@ -6,13 +6,12 @@
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { cacheByIdentity } from '../../collections.ts'
 import { isBlockMaintenanceActive } from '../../hdfs/namenode/reReplication.ts'
 import type { NamenodeState } from '../../hdfs/state.ts'
 import type { MapReduceCluster } from '../cluster.ts'
-import type { MapReduceConfig } from '../config.ts'
+import type { MapReduceAction, MapReduceScenario } from '../config.ts'
 import { jobInputFiles } from '../data/inputFiles.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { type MapReduceSettings, settingsOfEachJob } from '../settings.ts'
@@ -27,7 +26,7 @@ import {
 } from '../state.ts'
 import { runTasksWithoutSimulation } from '../user-functions/runTasks.ts'
 
-export type JobAmpleSetContext = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer>
+export type JobAmpleSetContext = AmpleSetContext<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceAction>
 
 /** The actions that neither restart a node, nor change the network, nor change a file. */
 const CALM_ACTIONS: ReadonlySet<string> = new Set(['submit', 'slow', 'crash', 'advance'])
@@ -36,8 +35,8 @@ const CALM_ACTIONS: ReadonlySet<string> = new Set(['submit', 'slow', 'crash', 'a
  * Whether one of the user's functions may throw. The functions are deterministic, so running every task once is enough
  * to find out.
  */
-export function canUserFunctionFail(scenario: Scenario): boolean {
-  const config = scenario.config as MapReduceConfig
+export function canUserFunctionFail(scenario: MapReduceScenario): boolean {
+  const config = scenario.config
   const jobs = settingsOfEachJob(config, pseudocodeMutationsOf(scenario))
   const { shape, lines } = jobs[0] as MapReduceSettings
   if (shape.own === undefined) return false

@@ -1,7 +1,6 @@
 import type { StateSpaceReductionRules } from '../../../engine/checker/modelCheckSpec.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
-import type { MapReduceConfig } from '../config.ts'
+import type { MapReduceAction, MapReduceScenario } from '../config.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../messages.ts'
 import { inapplicableOutputInvariantNames } from '../recorded/recordedOutput.ts'
 import { mapReduceSettingsOf } from '../settings.ts'
@@ -18,11 +17,11 @@ const REQUIRED_ACTIONS: Readonly<Record<string, string>> = {
 
 /** Returns the rules that make the search of a scenario with a job smaller. */
 export function createJobStateSpaceReduction(
-  scenario: Scenario,
+  scenario: MapReduceScenario,
   property: string | undefined,
-): StateSpaceReductionRules<MapReduceState, MapReduceMessage, MapReduceTimer> {
+): StateSpaceReductionRules<MapReduceState, MapReduceMessage, MapReduceTimer, MapReduceAction> {
   if (property !== undefined && hasNothingToCheck(scenario, property)) return { isDecided: () => true }
-  const settings = mapReduceSettingsOf(scenario.config as MapReduceConfig, pseudocodeMutationsOf(scenario))
+  const settings = mapReduceSettingsOf(scenario.config, pseudocodeMutationsOf(scenario))
   // Ample sets are used only if no task can fail, because repeated failures end the job and so interrupt all other
   // attempts.
   let canTaskFail: boolean | undefined
@@ -36,7 +35,7 @@ export function createJobStateSpaceReduction(
   }
 }
 
-function hasNothingToCheck({ config, actions, may = [] }: Scenario, property: string): boolean {
+function hasNothingToCheck({ config, actions, may = [] }: MapReduceScenario, property: string): boolean {
   if (inapplicableOutputInvariantNames(config).includes(property)) return true
   const required = REQUIRED_ACTIONS[property]
   return required !== undefined && ![...actions, ...may].some((action) => action.do === required)

@@ -3,7 +3,7 @@
 
 import type { ByteString } from '../../../engine/input/utf8.ts'
 import { decodeUtf8, encodeUtf8 } from '../../../engine/input/utf8.ts'
-import { AMBIGUOUS_STRING_MARKER, withoutAmbiguousStringMarker } from '../data/byteStrings.ts'
+import { withoutAmbiguousStringMarker } from '../data/byteStrings.ts'
 import { type DecodedMapReduceKey, decodeUserKey, encodeUserKey } from '../data/keys.ts'
 import { type KeyWithValues, parsePair } from '../data/pairs.ts'
 import type { KeyValuePair, MapInputMode, UserJobFunctions, ValueOfPair } from '../state.ts'
@@ -11,20 +11,11 @@ import { runFunctionInSandboxCached } from './resultCache.ts'
 
 type UserPair = readonly [DecodedMapReduceKey, ValueOfPair]
 
-/**
- * The jobs that have emitted a string that looks like a number or JSON. Each is identified by its map function's
- * source.
- */
-const mapsWithAmbiguousText = new Set<string>()
-
-export const hasMapEmittedAmbiguousString = ({ map }: UserJobFunctions): boolean => mapsWithAmbiguousText.has(map)
-
 /** Decodes a value for the sandbox. `AMBIGUOUS_STRING_MARKER` stays in place, because the code in the sandbox removes it. */
 const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))
 
 function bytesOf(job: UserJobFunctions, value: ValueOfPair): ValueOfPair {
   if (typeof value === 'number') return value
-  if (value.startsWith(AMBIGUOUS_STRING_MARKER)) mapsWithAmbiguousText.add(job.map)
   return encodeUtf8(job.parseTextValues ? withoutAmbiguousStringMarker(value) : value)
 }
 

@@ -13,16 +13,16 @@ const tupleOf = (key) => {
 }
 const keyOf = (key) => {
   if (Array.isArray(key)) return tupleOf(key)
-  if (typeof key !== 'string' && typeof key !== 'number') throw new TypeError('a key is a text, not ' + shown(key))
-  if (/^$|[\\t\\n]/.test(key)) throw new TypeError('a key has a letter, and neither tab nor line break')
+  if (typeof key !== 'string' && typeof key !== 'number') throw new TypeError('a key must be a string, a number or a tuple, but it is ' + shown(key))
+  if (/^$|[\\t\\n]/.test(key)) throw new TypeError('a key cannot be empty or contain a tab or a line break')
   return String(key)
 }
 // Values travel as text, as in Hadoop Streaming: lists and objects as JSON.
 const valueOf = (value) => {
   if (typeof value === 'number' && Number.isFinite(value)) return value
   const text = typeof value === 'string' ? value : typeof value === 'number' ? undefined : stringify(value)
-  if (text === undefined) throw new TypeError('a value is a number, a text or a list, not ' + String(value))
-  if (/[\\t\\n]/.test(text)) throw new TypeError('a value has neither tab nor line break')
+  if (text === undefined) throw new TypeError('a value must be a finite number, a string, a list or an object, but it is ' + String(value))
+  if (/[\\t\\n]/.test(text)) throw new TypeError('a value cannot contain a tab or a line break')
   // A leading tab marks a string that would otherwise be read back as a number or as JSON.
   const isAmbiguous = typeof value === 'string' && (/^[[{]/.test(text) || '' + +text === text)
   return isAmbiguous ? '\\t' + text : text
@@ -57,7 +57,7 @@ const callMap = (map, usesEmit, key, value) => {
     if (Array.isArray(result)) result = result.filter((item) => item && !isLeftOverFromEmit(item))
   }
   if (!Array.isArray(result) || !result.every((pair) => Array.isArray(pair) && pair.length === 2))
-    throw new TypeError('it returns a list of pairs, [[key, value], …], not ' + shown(result))
+    throw new TypeError('the result must be a list of pairs, [[key, value], …], but it is ' + shown(result))
   const returned = result.map((pair) => [keyOf(pair[0]), valueOf(pair[1])])
   return pairs.length === 0 ? returned : pairs.concat(returned)
 }
@@ -84,11 +84,8 @@ const callCompare = (compare, a, b) => {
 }
 `
 
-/**
- * The error message for a function that uses BigInt. Values are transferred as JSON, which has no BigInt. Do not reword
- * the message, because it is included in the hash that identifies a run.
- */
-export const BIGINT_UNSUPPORTED_MESSAGE = 'a function of a job has numbers, whose arithmetic takes no time'
+/** The advice for a function that uses BigInt. Values are also transferred as JSON, which has no BigInt. */
+export const BIGINT_UNSUPPORTED_MESSAGE = 'use ordinary numbers, because arithmetic on a BigInt can take unlimited time'
 
 /**
  * JavaScript source that runs in the interpreter before a job's functions. It removes the globals that would make a
@@ -126,13 +123,13 @@ ${VALUE_CONVERSION_SCRIPT}${FUNCTION_CALL_SCRIPT}
 })()
 {
   const deny = (holder, name, why) =>
-    Object.defineProperty(holder, name, { get() { throw new ReferenceError(name + ' is not there: ' + why) } })
+    Object.defineProperty(holder, name, { get() { throw new ReferenceError(name + ' is not available: ' + why) } })
   for (const name of ['fetch', 'XMLHttpRequest', 'WebSocket', 'EventSource', 'importScripts', 'require'])
-    deny(globalThis, name, 'a function of a job has no network and no files')
+    deny(globalThis, name, 'a job’s functions cannot use the network or files')
   for (const name of ['Date', 'performance', 'setTimeout', 'setInterval'])
-    deny(globalThis, name, 'a function of a job has no clock')
+    deny(globalThis, name, 'a job’s functions cannot read the time')
   for (const name of ['window', 'document', 'localStorage'])
-    deny(globalThis, name, 'a function of a job runs on a worker, not in the page')
+    deny(globalThis, name, 'a job’s functions run on a worker, not in the page')
   for (const name of ['BigInt', 'BigInt64Array', 'BigUint64Array']) deny(globalThis, name, '${BIGINT_UNSUPPORTED_MESSAGE}')
   deny(Math, 'random', 'a task that runs again must give the same result')
 }

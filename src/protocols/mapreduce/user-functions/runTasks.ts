@@ -1,6 +1,7 @@
 import { inputSplitRanges } from '../../../engine/input/inputSplits.ts'
 import { readRecordsOfSplit } from '../../../engine/input/recordReader.ts'
 import type { ByteString } from '../../../engine/input/utf8.ts'
+import { sumOfField } from '../../collections.ts'
 import { findExceededChainLimit } from '../chain/limits.ts'
 import { formatOutputFile } from '../data/outputFile.ts'
 import { executeMapTask, executeReduceTask } from '../data/taskExecution.ts'
@@ -16,6 +17,8 @@ export interface DirectlyRunTaskOutcome {
   readonly settings: MapReduceSettings
   /** The input of a map task. Absent for a reduce task. */
   readonly split?: { readonly file: JobInputFile; readonly offset: number; readonly records: readonly ByteString[] }
+  /** The number of pairs that a successful map task sends to the reducers. */
+  readonly sentPairs?: number
   readonly error?: UserFunctionError
 }
 
@@ -48,7 +51,9 @@ export function* runTasksWithoutSimulation(
           job,
           settings,
           split: { file, offset, records },
-          ...(result instanceof UserFunctionError && { error: result }),
+          ...(result instanceof UserFunctionError
+            ? { error: result }
+            : { sentPairs: sumOfField(result.output, 'records') }),
         }
       }
     }

@@ -113,8 +113,7 @@ export function runFunctionInSandbox(name: JobFunctionName, source: string, inpu
   }
 }
 
-/** Do not reword this message, because it is included in the hash that identifies a run. */
-const MALFORMED_RESULTS = 'its results cannot be read, because it changes a built-in prototype'
+const MALFORMED_RESULTS = 'the function’s results cannot be read, because it changes a built-in prototype'
 
 /**
  * The interpreter's nesting limit can be exceeded by deep recursion or by a deeply nested value. If the stack trace has
@@ -202,7 +201,7 @@ function runTask(interpreter: SandboxInterpreter, task: Task): unknown[] {
 function refuseBigInts(name: JobFunctionName, source: string): void {
   const found = findBigIntLiteral(source)
   if (found === undefined) return
-  const message = `${found.literal} is not there: ${BIGINT_UNSUPPORTED_MESSAGE}`
+  const message = `${found.literal} is not available: ${BIGINT_UNSUPPORTED_MESSAGE}`
   throw new UserFunctionError({ kind: 'functionThrew', name, line: found.line, message })
 }
 

@@ -1,10 +1,9 @@
 import type { AmpleSetContext } from '../../../engine/checker/modelCheckSpec.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { initialLeadingMasterState } from '../leader.ts'
 import { openOffersTo } from '../master/allocationState.ts'
 import type { MesosMessage, MesosTimer } from '../messages.ts'
-import type { MesosConfig } from '../scenario/config.ts'
+import type { MesosAction, MesosScenario } from '../scenario/config.ts'
 import {
   type AgentState,
   type FrameworkState,
@@ -13,7 +12,7 @@ import {
   type MesosNodeState,
 } from '../state.ts'
 
-export type MesosModelCheckContext = AmpleSetContext<MesosNodeState, MesosMessage, MesosTimer>
+export type MesosModelCheckContext = AmpleSetContext<MesosNodeState, MesosMessage, MesosTimer, MesosAction>
 
 /** The actions that cannot make a node fail, lose a message or withdraw an offer. */
 const FAULTLESS_ACTIONS: ReadonlySet<string> = new Set([
@@ -33,8 +32,8 @@ const FAULTLESS_ACTIONS: ReadonlySet<string> = new Set([
 /**
  * Whether the scenario has one master that makes ordinary offers, no offer timeout and no crashes or network faults.
  */
-export function isOneMasterScenarioWithoutFaults({ config, actions, network }: Scenario): boolean {
-  const { masters, scheduler, offer_timeout_s } = config as MesosConfig
+export function isOneMasterScenarioWithoutFaults({ config, actions, network }: MesosScenario): boolean {
+  const { masters, scheduler, offer_timeout_s } = config
   return (
     masters === 1 &&
     scheduler === 'mesos' &&

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import type { LabAction, Scenario } from '../../../engine/scenario/scenario.ts'
 import {
   commonActionSchemas,
   defineActionSchema,
@@ -362,7 +363,10 @@ const ownActions = [
 export const mesosActionSchema = v.variant('do', [...ownActions, ...commonActionSchemas(nodeName)])
 
 export type MesosConfig = v.InferOutput<typeof mesosConfigSchema>
-export type MesosAction = v.InferOutput<(typeof ownActions)[number]>
+export type MesosAction = LabAction<v.InferOutput<(typeof ownActions)[number]>>
+/** An action before validation has added its defaults. */
+export type MesosActionInput = LabAction<v.InferInput<(typeof ownActions)[number]>>
+export type MesosScenario = Scenario<MesosConfig, MesosAction>
 export type AllocationModuleName = MesosConfig['allocator']
 export type SchedulerArchitecture = MesosConfig['scheduler']
 export type QuotaConfig = NonNullable<MesosConfig['quota']>[number]

@@ -10,13 +10,14 @@ import { namesOfItems } from '../../../engine/text/collections.ts'
 import { validateAtMost } from '../../formatChecks.ts'
 import { mesosProperties } from '../invariants/properties.ts'
 import { mesosMutations } from '../mutations.ts'
+import type { MesosScenario } from './config.ts'
 import { MESOS_LIMITS, mesosActionSchema, mesosConfigSchema } from './config.ts'
 import { validateAgentReportInterval } from './reportInterval.ts'
 import { NodesDeclaredInScenario, type RawScenarioObject, readObjectListField } from './roster.ts'
 import { validateMesosActions } from './validateActions.ts'
 
 /** The format of Mesos scenarios: the schema and the checks that involve several fields. */
-export const mesosScenarioFormat: ScenarioParsingRules = {
+export const mesosScenarioFormat: ScenarioParsingRules<MesosScenario> = {
   schema: scenarioSchema('mesos', mesosConfigSchema, mesosActionSchema),
   properties: namesOfItems(mesosProperties.properties),
   mutations: mesosMutations,

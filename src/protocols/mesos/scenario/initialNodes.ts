@@ -1,10 +1,9 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import { createSchedulerState } from '../schedulers/initialState.ts'
 import { FIRST_MESOS_MASTER_NAME, type MesosMasterState, type MesosNodeState, mesosMasterNames } from '../state.ts'
-import type { MesosConfig } from './config.ts'
+import type { MesosScenario } from './config.ts'
 import {
   createAgentState,
   createFrameworkState,
@@ -17,8 +16,8 @@ import {
 type NamedNode = [Address, MesosNodeState]
 
 /** Returns the initial states of a scenario's masters, agents and frameworks, before any node has registered. */
-export function createMesosNodes(scenario: Scenario): NamedNode[] {
-  const config = scenario.config as MesosConfig
+export function createMesosNodes(scenario: MesosScenario): NamedNode[] {
+  const config = scenario.config
   const report_us = secondsToMicroseconds(config.report_interval_s)
   const masters = mesosMasterNames(config.masters)
   const agents = toAgentSpecs(config.agents)
@@ -29,8 +28,8 @@ export function createMesosNodes(scenario: Scenario): NamedNode[] {
   ]
 }
 
-function newMaster(scenario: Scenario, masters: readonly string[], leading: boolean): MesosMasterState {
-  const config = scenario.config as MesosConfig
+function newMaster(scenario: MesosScenario, masters: readonly string[], leading: boolean): MesosMasterState {
+  const config = scenario.config
   const frameworks = namesOfItems(config.frameworks)
   const quotas = (config.quota ?? []).map((quota) => [quota.role, toRoleQuota(quota)])
   return {

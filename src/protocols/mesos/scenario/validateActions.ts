@@ -6,6 +6,7 @@ import {
 } from '../../../engine/scenario/createExpectedGotError.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
+import type { MesosActionInput } from './config.ts'
 import {
   type AgentOrFrameworkRole,
   type NodesDeclaredInScenario,
@@ -25,12 +26,12 @@ export function validateMesosActions(
   isValidAt: IsValidAtPath,
 ): ValidationError[] {
   if (!Array.isArray(document.actions)) return []
-  const actions = document.actions as RawScenarioObject[]
+  const actions = document.actions as MesosActionInput[]
   const errors: ValidationError[] = []
   const down = new DownNodeTracker(
     actions.filter((action, i) => isValidAt(['actions', i]) && action.at_step !== undefined).map(({ node }) => node),
   )
-  const interventions: [RawScenarioObject, DocumentPath][] = []
+  const interventions: [MesosActionInput, DocumentPath][] = []
   actions.forEach((action, i) => {
     const path = ['actions', i]
     if (!isValidAt(path)) {
@@ -48,7 +49,7 @@ export function validateMesosActions(
 
 /** Validates an action against the current cluster membership, then applies the action's changes to that membership. */
 function validateAndApplyAction(
-  action: RawScenarioObject,
+  action: MesosActionInput,
   path: DocumentPath,
   roster: NodesDeclaredInScenario,
   down: DownNodeTracker,
@@ -56,33 +57,32 @@ function validateAndApplyAction(
   const currentRoleOf = (name: unknown) => (roster.isPresent(name) ? roster.roleOf(name) : undefined)
   const errors = [...registerAdditions(action, path, roster), ...validateNames(action, path, roster, currentRoleOf)]
   const { do: verb, node } = action
-  if (verb === 'crash' || verb === 'fail') down.crash(node)
+  if (verb === 'crash') down.crash(node)
   // The action crashes the leader, but the leader is known only during the run. So any master may be down afterward.
   else if (verb === 'failMaster') down.crashSomeOf(roster.masters)
   else if (verb === 'recover' && errors.length === 0) errors.push(...down.recover(node, [...path, 'node']))
-  else if (verb === 'removeAgent' || verb === 'removeFramework') roster.removeNode(action.agent ?? action.framework)
+  else if (action.do === 'removeAgent') roster.removeNode(action.agent)
+  else if (action.do === 'removeFramework') roster.removeNode(action.framework)
   return errors
 }
 
 /** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
 function registerAdditions(
-  action: RawScenarioObject,
+  action: MesosActionInput,
   path: DocumentPath,
   roster: NodesDeclaredInScenario,
 ): ValidationError[] {
   if (action.do === 'addAgent') {
-    return roster.addNode((action.agent as RawScenarioObject).name, 'agent', [...path, 'agent', 'name'])
+    return roster.addNode(action.agent.name, 'agent', [...path, 'agent', 'name'])
   }
   if (action.do === 'addFramework') {
-    const framework = action.framework as RawScenarioObject
+    const { framework } = action
     return [
       ...roster.addNode(framework.name, 'framework', [...path, 'framework', 'name']),
       ...roster.addTasks(framework, [...path, 'framework']),
     ]
   }
-  return action.do === 'submit'
-    ? roster.addTask(action.framework, action.task as RawScenarioObject, [...path, 'task'])
-    : []
+  return action.do === 'submit' ? roster.addTask(action.framework, action.task, [...path, 'task']) : []
 }
 
 const NODE_NOUNS = { agent: 'an agent', framework: 'a framework', node: 'a master, agent or framework' }

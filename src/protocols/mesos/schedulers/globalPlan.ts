@@ -4,7 +4,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { descendingBy } from '../../../engine/text/collections.ts'
 import { getOrCompute } from '../../collections.ts'
 import { addResources, copyResources, type Resources, resourcesFit, subtractResources } from '../resources.ts'
-import type { FrameworkConfig, MesosConfig, MesosTaskConfig } from '../scenario/config.ts'
+import type { MesosScenario, MesosTaskConfig } from '../scenario/config.ts'
 import { toAgentSpecs, toMesosTaskSpecs } from '../scenario/specs.ts'
 import { qualifiedTaskId } from './assign.ts'
 
@@ -30,13 +30,13 @@ const planCache = new WeakMap<Scenario, readonly string[]>()
  * Returns the start order for all tasks of a scenario, including tasks that its actions submit later (CS162 slides 54
  * to 56).
  */
-export function planGlobalTaskOrder(scenario: Scenario): readonly string[] {
+export function planGlobalTaskOrder(scenario: MesosScenario): readonly string[] {
   return getOrCompute(planCache, scenario, () =>
-    optimizeTaskOrder(collectPlannedTasks(scenario), toAgentSpecs((scenario.config as MesosConfig).agents)),
+    optimizeTaskOrder(collectPlannedTasks(scenario), toAgentSpecs(scenario.config.agents)),
   )
 }
 
-function collectPlannedTasks({ config, actions }: Scenario): TaskKnownInAdvance[] {
+function collectPlannedTasks({ config, actions }: MesosScenario): TaskKnownInAdvance[] {
   const counts = new Map<string, number>()
   const addTasks = (framework: string, tasks: readonly MesosTaskConfig[], at_ms: number): TaskKnownInAdvance[] => {
     const before = counts.get(framework) ?? 0
@@ -51,11 +51,11 @@ function collectPlannedTasks({ config, actions }: Scenario): TaskKnownInAdvance[
     }))
   }
   return [
-    ...(config as MesosConfig).frameworks.flatMap(({ name, tasks }) => addTasks(name, tasks, 0)),
+    ...config.frameworks.flatMap(({ name, tasks }) => addTasks(name, tasks, 0)),
     ...actions.flatMap((action) => {
       const at_ms = action.at_ms ?? 0
-      if (action.do === 'submit') return addTasks(action.framework as string, [action.task as MesosTaskConfig], at_ms)
-      const added = action.do === 'addFramework' ? (action.framework as FrameworkConfig) : undefined
+      if (action.do === 'submit') return addTasks(action.framework, [action.task], at_ms)
+      const added = action.do === 'addFramework' ? action.framework : undefined
       return added === undefined ? [] : addTasks(added.name, added.tasks, at_ms)
     }),
   ]

@@ -1,14 +1,13 @@
-import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
-import type { MesosConfig } from '../scenario/config.ts'
+import type { MesosScenario } from '../scenario/config.ts'
 import { schedulerDecisionTimeFromConfig, toAgentSpecs } from '../scenario/specs.ts'
 import { planGlobalTaskOrder } from './globalPlan.ts'
 import type { NonMesosSchedulerState } from './state.ts'
 import { divideAgentsAmongFrameworks } from './staticPartition.ts'
 
 /** Returns the initial state of the scenario's scheduler architecture, or undefined for Mesos. */
-export function createSchedulerState(scenario: Scenario): NonMesosSchedulerState | undefined {
-  const config = scenario.config as MesosConfig
+export function createSchedulerState(scenario: MesosScenario): NonMesosSchedulerState | undefined {
+  const config = scenario.config
   switch (config.scheduler) {
     case 'mesos':
       return undefined

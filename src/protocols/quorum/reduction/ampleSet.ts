@@ -3,7 +3,8 @@ import { isModelCheckerOperationId } from '../../../engine/checker/operationIds.
 import type { Address, OperationId } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { areSeparatedByPartition, type NetworkPartition } from '../../../engine/network/partition.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import type { QuorumAction } from '../config.ts'
 import { isPutRequest, quorumRequestOf } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumMessageOf, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { hasNewerVersion } from '../versions.ts'
@@ -13,7 +14,7 @@ import { findAmpleSetOfReadRequests } from './readQuorums.ts'
 import { areGetResultsUnused, type QuorumScenarioTraits } from './scenarioTraits.ts'
 import { doLaterPutsHaveNewerTimestamps, isOnlyQuorumOverlapRelevant } from './unreadValues.ts'
 
-type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>
+type Context = AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumAction>
 type Pending = PendingMessage<QuorumMessage>
 type Write = QuorumMessageOf<'write' | 'repair'>
 
@@ -59,7 +60,9 @@ export function createQuorumAmpleSetFinder(
     traits.isMonotonic &&
     traits.areRefusalsOptional &&
     !(traits.hasAction('antiEntropy') && traits.canLoseMessages)
-  const crashingNodes = traits.actions.filter((action) => ['crash', 'fail'].includes(action.do)).map(({ node }) => node)
+  const crashingNodes: readonly Address[] = traits.actions
+    .filter((action) => action.do === 'crash')
+    .map(({ node }) => node)
 
   function isLeftMover(pending: Pending, context: Context): boolean {
     const { message, from, to } = pending
@@ -128,12 +131,10 @@ export function createQuorumAmpleSetFinder(
   function isWriteUndisturbed({ from, to }: Pending, context: Context): boolean {
     const receiver = context.world.state(to)
     if (context.faultsLeft.losses > 0 || receiver?.role !== 'replica' || receiver.refusing > 0) return false
-    if (traits.actions.some((action) => action.do === 'antiEntropy' && [action.node, action.with].includes(to)))
+    if (traits.actions.some((action) => action.do === 'antiEntropy' && (action.node === to || action.with === to)))
       return false
     return !context.actions.some((action) =>
-      action.do === 'partition'
-        ? areSeparatedByPartition(action.groups as NetworkPartition, from, to)
-        : action.node === to,
+      action.do === 'partition' ? areSeparatedByPartition(action.groups, from, to) : action.node === to,
     )
   }
 

@@ -1,5 +1,6 @@
 import type { AmpleSetContext, PendingMessage } from '../../../engine/checker/modelCheckSpec.ts'
 import { isModelCheckerOperationId } from '../../../engine/checker/operationIds.ts'
+import type { QuorumAction } from '../config.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { findGetIfSoleClientOperation } from './freshGets.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'
@@ -10,7 +11,7 @@ import { isOnlyQuorumOverlapRelevant } from './unreadValues.ts'
  * safe if stored values do not affect the property, because the get is then independent of all other operations.
  */
 export function findAmpleSetOfReadRequests(
-  context: AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer>,
+  context: AmpleSetContext<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumAction>,
   traits: QuorumScenarioTraits,
 ): readonly PendingMessage<QuorumMessage>[] | undefined {
   if (traits.hasRepair || !isOnlyQuorumOverlapRelevant(context.world.operations, traits)) return undefined
@@ -26,9 +27,7 @@ export function findAmpleSetOfReadRequests(
   const canLoseRead =
     context.faultsLeft.losses > 0 ||
     context.actions.some(
-      (action) =>
-        action.do === 'partition' ||
-        (['crash', 'fail'].includes(action.do) && reads.some(({ to }) => to === action.node)),
+      (action) => action.do === 'partition' || (action.do === 'crash' && reads.some(({ to }) => to === action.node)),
     )
   return hasSecondChance && canLoseRead ? undefined : reads
 }

@@ -1,6 +1,7 @@
 import type { ModelCheckBounds, StateSpaceReductionRules } from '../../../engine/checker/modelCheckSpec.ts'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
-import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
+import type { QuorumAction, QuorumRequestAction, QuorumScenario } from '../config.ts'
+import { isQuorumRequestAction } from '../config.ts'
 import { isPutRequest } from '../invariants/checkOperation.ts'
 import type { QuorumMessage, QuorumNodeState, QuorumTimer } from '../messages.ts'
 import { createQuorumAmpleSetFinder } from './ampleSet.ts'
@@ -13,33 +14,35 @@ import {
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 import { findReplicaSymmetryClasses } from './symmetricReplicas.ts'
 
-const isTimed = ({ at_step, at_ms }: ScenarioAction): boolean => at_step !== undefined || at_ms !== undefined
+const isTimed = ({ at_step, at_ms }: QuorumAction): boolean => at_step !== undefined || at_ms !== undefined
 
 /**
  * Returns the gets that the search can omit. A get without repair changes no replica, and without message loss it can
  * finish at once. It therefore matters only if the property or a later put uses its result.
  */
-function findRedundantGets(traits: QuorumScenarioTraits): ReadonlySet<ScenarioAction> {
+function findRedundantGets(traits: QuorumScenarioTraits): ReadonlySet<QuorumAction> {
   const { quorum, actions, checks, hasRepair, canLoseMessages } = traits
   if (hasRepair || canLoseMessages || checks('Linearizable', 'ReplicasAgree')) return new Set()
   // With vector clocks, a client's next put builds on the result of its get.
-  const canAffectVersion = (get: ScenarioAction, index: number): boolean =>
+  const canAffectVersion = (get: QuorumRequestAction, index: number): boolean =>
     quorum.versions !== 'timestamp' &&
     actions.some(
       (put, i) => put.do === 'put' && put.client === get.client && (i > index || isTimed(put) || isTimed(get)),
     )
-  const gets = actions.filter((action, i) => action.do === 'get' && !canAffectVersion(action, i))
+  const gets = actions.flatMap((action, i) => (action.do === 'get' && !canAffectVersion(action, i) ? action : []))
   if (checks('EveryPutOnWReplicas')) return new Set(gets)
   // If a client only reads and repeats a get, its last such get is enough. That get can start at any moment at which an
   // earlier one could, with the same result.
-  const isUntimedGet = (action: ScenarioAction): boolean => action.do === 'get' && !isTimed(action)
+  const isUntimedGet = (action: QuorumAction): boolean => action.do === 'get' && !isTimed(action)
   const onlyReads = (client: unknown): boolean =>
-    actions.every((action) => (action.client !== client && action.node !== client) || isUntimedGet(action))
+    actions.every(
+      (action) => (isQuorumRequestAction(action) ? action.client : action.node) !== client || isUntimedGet(action),
+    )
   const requests = gets.map(({ client, key, from, r }) => JSON.stringify([client, key, from, r]))
   return new Set(gets.filter((get, i) => onlyReads(get.client) && requests.includes(requests[i] as string, i + 1)))
 }
 
-type QuorumReduction = StateSpaceReductionRules<QuorumNodeState, QuorumMessage, QuorumTimer>
+type QuorumReduction = StateSpaceReductionRules<QuorumNodeState, QuorumMessage, QuorumTimer, QuorumAction>
 
 /**
  * The search ignores these actions. They refer to a time or to a message number, and the search's states have neither.
@@ -51,7 +54,7 @@ const isReturnedGet = (operation: UserOperation): boolean =>
 
 /** Returns the rules that make a search smaller and are sound for this scenario, property and bounds. */
 export function createQuorumModelCheckReduction(
-  scenario: Scenario,
+  scenario: QuorumScenario,
   bounds: ModelCheckBounds,
   traits: QuorumScenarioTraits,
 ): QuorumReduction {
@@ -95,8 +98,6 @@ function canDeliverEarly(
   { duplicates, crashes, timeouts }: ModelCheckBounds,
   { quorum, actions }: QuorumScenarioTraits,
 ): boolean {
-  const canClientCrash = actions.some(
-    (action) => (action.do === 'crash' || action.do === 'fail') && !quorum.nodes.includes(action.node as string),
-  )
+  const canClientCrash = actions.some((action) => action.do === 'crash' && !quorum.nodes.includes(action.node))
   return duplicates + crashes + timeouts === 0 && !canClientCrash && quorum.antiEntropy_us === undefined
 }

@@ -1,7 +1,6 @@
 import type { ModelCheckBounds } from '../../../engine/checker/modelCheckSpec.ts'
 import { pseudocodeMutationsOf } from '../../../engine/scenario/codeMutations.ts'
-import type { Scenario, ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import type { QuorumConfig } from '../config.ts'
+import type { QuorumAction, QuorumScenario } from '../config.ts'
 import { createQuorumSettings, type QuorumSettings } from '../settings.ts'
 import { countVotes } from '../votes.ts'
 
@@ -9,7 +8,7 @@ import { countVotes } from '../votes.ts'
 export interface QuorumScenarioTraits {
   readonly quorum: QuorumSettings
   /** All actions of the scenario, including the optional ones that the search may add (`may`). */
-  readonly actions: readonly ScenarioAction[]
+  readonly actions: readonly QuorumAction[]
   /** Whether clients talk only to a key's own replicas: there is no leader, no fallback node and no hint. */
   readonly isStrict: boolean
   /** Whether a replica's version of a key can only become newer. */
@@ -37,16 +36,16 @@ export interface QuorumScenarioTraits {
 }
 
 export function findQuorumScenarioTraits(
-  scenario: Scenario,
+  scenario: QuorumScenario,
   property: string | undefined,
   { losses, crashes }: ModelCheckBounds,
 ): QuorumScenarioTraits {
-  const quorum = createQuorumSettings(scenario.config as QuorumConfig, pseudocodeMutationsOf(scenario))
+  const quorum = createQuorumSettings(scenario.config, pseudocodeMutationsOf(scenario))
   const { scheme, code, nodes, votes } = quorum
   const actions = [...scenario.actions, ...(scenario.may ?? [])]
   const verbs = new Set(actions.map((action) => action.do))
-  const hasAction = (...wanted: readonly string[]): boolean => wanted.some((verb) => verbs.has(verb))
-  const isOnlyActionOfNode = (action: ScenarioAction): boolean =>
+  const hasAction = (...wanted: readonly QuorumAction['do'][]): boolean => wanted.some((verb) => verbs.has(verb))
+  const isOnlyActionOfNode = (action: QuorumAction): boolean =>
     actions.every((other) => other === action || other.node !== action.node)
   return {
     quorum,
@@ -61,7 +60,7 @@ export function findQuorumScenarioTraits(
     areRefusalsOptional:
       property !== 'ReplicasAgree' &&
       actions.every((action) => action.do !== 'refuse' || ((action.count ?? 1) === 1 && isOnlyActionOfNode(action))),
-    canLoseMessages: losses + crashes > 0 || hasAction('crash', 'fail', 'partition'),
+    canLoseMessages: losses + crashes > 0 || hasAction('crash', 'partition'),
     hasAction,
     // Without a named property, the search checks all safety properties.
     checks: (...names) => names.some((name) => (property === undefined ? name !== 'ReplicasAgree' : name === property)),

@@ -1,9 +1,9 @@
 import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { chooseReplicasToAskFirst } from '../client/getCoordinator.ts'
+import type { QuorumAction } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { quorumSizeForRequest } from '../settings.ts'
-import { countVotes, type QuorumLevel } from '../votes.ts'
+import { countVotes } from '../votes.ts'
 import type { QuorumScenarioTraits } from './scenarioTraits.ts'
 
 /**
@@ -27,15 +27,14 @@ export function findReplicaSymmetryClasses(traits: QuorumScenarioTraits): Quorum
   return [...classes.values()]
 }
 
-function roleInAction(name: QuorumNodeName, action: ScenarioAction, { quorum }: QuorumScenarioTraits): unknown {
-  if (action.do === 'partition')
-    return (action.groups as readonly (readonly unknown[])[]).map((group) => group.includes(name))
+function roleInAction(name: QuorumNodeName, action: QuorumAction, { quorum }: QuorumScenarioTraits): unknown {
+  if (action.do === 'partition') return action.groups.map((group) => group.includes(name))
   if (action.do !== 'put' && action.do !== 'get')
     return Object.values(action).map((value) => [value].flat().includes(name))
-  if (action.key === name || action.value === name) return name
-  const replicas = quorum.replicasOf(action.key as string)
+  if (action.key === name || (action.do === 'put' && action.value === name)) return name
+  const replicas = quorum.replicasOf(action.key)
   if (action.do === 'put') return replicas.includes(name)
-  const from = (action.from ?? []) as readonly QuorumNodeName[]
-  const { size } = quorumSizeForRequest('get', action.r as QuorumLevel | undefined, quorum)
+  const from = action.from ?? []
+  const { size } = quorumSizeForRequest('get', action.r, quorum)
   return [replicas.includes(name), chooseReplicasToAskFirst(replicas, from, size, quorum.votes).includes(name)]
 }

@@ -4,12 +4,12 @@ import {
   type IsValidAtPath,
   type ValidationError,
 } from '../../../engine/scenario/createExpectedGotError.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { DownNodeTracker } from '../../downNodes.ts'
 import { validateAtMost } from '../../formatChecks.ts'
 import { validatePartitionGroups } from '../../validatePartitionGroups.ts'
-import { QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
+import type { QuorumAction } from '../config.ts'
+import { isQuorumRequestAction, QUORUM_LIMITS, type QuorumConfig } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
 import { createReplicaPlacement } from '../placement.ts'
 import { clientNamesInAction } from '../population.ts'
@@ -19,7 +19,7 @@ const KNOWN_NODE = 'the name of a replica, or of a client that appears in anothe
 
 /** Returns an error for each action that names an unknown node or a node that is down at that point. */
 export function validateQuorumActions(
-  actions: readonly ScenarioAction[],
+  actions: readonly QuorumAction[],
   config: QuorumConfig,
   isConfigValid: boolean,
   isValidAt: IsValidAtPath,
@@ -41,7 +41,10 @@ export function validateQuorumActions(
       ...validateNames(action, i, replicas, clients),
       ...(replicasOf === undefined ? [] : validateReadTargets(action, i, replicasOf)),
       ...(isConfigValid
-        ? [...validateScheme(action, i, config), ...validateQuorumSizeOfRequest(action, ['actions', i], config)]
+        ? [
+            ...validateScheme(action, i, config),
+            ...(isQuorumRequestAction(action) ? validateQuorumSizeOfRequest(action, ['actions', i], config) : []),
+          ]
         : []),
     ]
     const isPlanned = action.at_step === undefined && found.length === 0
@@ -51,17 +54,15 @@ export function validateQuorumActions(
 }
 
 function validateNames(
-  action: ScenarioAction,
+  action: QuorumAction,
   index: number,
   replicas: ReadonlySet<unknown>,
   clients: ReadonlySet<QuorumNodeName>,
 ): ValidationError[] {
   const at = (field: string) => ['actions', index, field]
   const isKnown = (name: unknown) => replicas.has(name) || clients.has(name as QuorumNodeName)
-  const checkReplica = (field: string) =>
-    replicas.has(action[field])
-      ? []
-      : [createExpectedGotError(at(field), 'the name of a replica', action[field], replicas)]
+  const checkReplica = (field: string, name: QuorumNodeName) =>
+    replicas.has(name) ? [] : [createExpectedGotError(at(field), 'the name of a replica', name, replicas)]
 
   const [client] = clientNamesInAction(action)
   if (client !== undefined) {
@@ -70,22 +71,20 @@ function validateNames(
       ...(replicas.has(client)
         ? [createExpectedGotError(at(field), 'a client name that is not the name of a replica', client)]
         : []),
-      ...(action.beside === undefined ? [] : checkReplica('beside')),
+      ...(isQuorumRequestAction(action) && action.beside !== undefined ? checkReplica('beside', action.beside) : []),
     ]
   }
-  if (action.do === 'refuse' || action.do === 'wipe') return checkReplica('node')
+  if (action.do === 'refuse' || action.do === 'wipe') return checkReplica('node', action.node)
   if (action.do === 'antiEntropy') {
-    const errors = ['node', 'with'].flatMap(checkReplica)
+    const errors = [...checkReplica('node', action.node), ...checkReplica('with', action.with)]
     if (errors.length > 0 || action.with !== action.node) return errors
     return [createExpectedGotError(at('with'), 'a different replica from the one in the field "node"', action.with)]
   }
   if (action.do === 'partition') {
-    return validatePartitionGroups(
-      action.groups as readonly (readonly QuorumNodeName[])[],
-      at('groups'),
-      (name) => (isKnown(name) ? undefined : KNOWN_NODE),
-      [...replicas, ...clients],
-    )
+    return validatePartitionGroups(action.groups, at('groups'), (name) => (isKnown(name) ? undefined : KNOWN_NODE), [
+      ...replicas,
+      ...clients,
+    ])
   }
   // Accept any node name in a user action (one with `at_step`). Such an action runs at an arbitrary step, so its target
   // is not checked here.
@@ -94,17 +93,17 @@ function validateNames(
 }
 
 function validateReadTargets(
-  action: ScenarioAction,
+  action: QuorumAction,
   index: number,
   replicasOf: (key: string) => readonly QuorumNodeName[],
 ): ValidationError[] {
   if (action.do !== 'get' || action.from === undefined) return []
-  const from = action.from as readonly QuorumNodeName[]
-  const replicas = replicasOf(action.key as string)
+  const { from } = action
+  const replicas = replicasOf(action.key)
   return from.flatMap((name, i) => {
     const path = ['actions', index, 'from', i]
     if (!replicas.includes(name)) {
-      const expected = `a member of the replica set of ${action.key as string} (${replicas.join(', ')})`
+      const expected = `a member of the replica set of ${action.key} (${replicas.join(', ')})`
       return [createExpectedGotError(path, expected, name, replicas)]
     }
     return from.indexOf(name) < i
@@ -114,7 +113,7 @@ function validateReadTargets(
 }
 
 /** Rejects actions that the configured scheme does not support. */
-function validateScheme(action: ScenarioAction, index: number, { scheme }: QuorumConfig): ValidationError[] {
+function validateScheme(action: QuorumAction, index: number, { scheme }: QuorumConfig): ValidationError[] {
   const errorAt = (field: string, text: string) => [{ path: formatDocumentPath(['actions', index, field]), text }]
   const restriction = `only with the scheme "quorum", not with "${scheme}"`
   if (scheme !== 'quorum' && action.do === 'antiEntropy') return errorAt('do', `antiEntropy is allowed ${restriction}`)
@@ -124,13 +123,12 @@ function validateScheme(action: ScenarioAction, index: number, { scheme }: Quoru
 }
 
 /** Tracks which nodes are down from action to action, and rejects an action on a crashed node. */
-function validateCrashOrder(action: ScenarioAction, index: number, down: DownNodeTracker): ValidationError[] {
-  const field = action.do === 'put' || action.do === 'get' ? 'client' : 'node'
-  const name = action[field]
+function validateCrashOrder(action: QuorumAction, index: number, down: DownNodeTracker): ValidationError[] {
+  const [field, name] = isQuorumRequestAction(action) ? ['client', action.client] : ['node', action.node]
   if (name === undefined) return []
   const path = ['actions', index, field]
   if (action.do === 'recover') return down.recover(name, path)
   if (down.isDown(name)) return [createExpectedGotError(path, 'a node that has not crashed before this action', name)]
-  if (action.do === 'crash' || action.do === 'fail') down.crash(name)
+  if (action.do === 'crash') down.crash(name)
   return []
 }

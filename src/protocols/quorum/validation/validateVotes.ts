@@ -3,9 +3,8 @@ import {
   type DocumentPath,
   type ValidationError,
 } from '../../../engine/scenario/createExpectedGotError.ts'
-import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { withoutItems } from '../../../engine/text/collections.ts'
-import type { QuorumConfig } from '../config.ts'
+import type { QuorumConfig, QuorumRequestAction } from '../config.ts'
 import { totalReplicaVotes } from '../votes.ts'
 
 /** Checks `config.votes`, and rejects the options that have no meaning with weighted voting. */
@@ -38,12 +37,11 @@ export function validateQuorumSize(size: number, path: DocumentPath, config: Quo
 
 /** Checks the `w` of a put or the `r` of a get. `path` is the position of the action. */
 export function validateQuorumSizeOfRequest(
-  action: ScenarioAction,
+  action: QuorumRequestAction,
   path: DocumentPath,
   config: QuorumConfig,
 ): ValidationError[] {
-  const field = action.do === 'put' ? 'w' : 'r'
-  const level = action[field]
+  const [field, level] = action.do === 'put' ? ['w', action.w] : ['r', action.r]
   if (level === undefined) return []
   if (config.scheme === 'leader')
     return [createExpectedGotError([...path, field], 'no value with the scheme "leader", which has no quorums', level)]

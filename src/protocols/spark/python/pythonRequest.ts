@@ -1,6 +1,7 @@
 // The interface of runtime/record_program.py, which runs in Pyodide or in the computer's own Python.
 
 import * as v from 'valibot'
+import { unescapeDataFile } from '../../../engine/input/dataFile.ts'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { type WRITTEN_FILE_LIMITS, writtenFilesSchema } from '../../../engine/scenario/writtenFiles.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
@@ -27,7 +28,12 @@ export interface PysparkRequest {
 export const MAX_PYSPARK_OUTPUT_CHARACTERS = 5_000_000
 
 export const formatPysparkRequest = (request: PysparkRequest): string =>
-  JSON.stringify({ ...request, limits: PYSPARK_RECORDING_LIMITS, maxOutputCharacters: MAX_PYSPARK_OUTPUT_CHARACTERS })
+  JSON.stringify({
+    ...request,
+    files: request.files?.map(({ name, text }) => ({ name, bytes: unescapeDataFile(text) })),
+    limits: PYSPARK_RECORDING_LIMITS,
+    maxOutputCharacters: MAX_PYSPARK_OUTPUT_CHARACTERS,
+  })
 
 const { rdds, actions, partitions, records, characters } = PYSPARK_RECORDING_LIMITS
 const EXCEEDED_LIMITS = {

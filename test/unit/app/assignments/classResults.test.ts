@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { describeClass, formatShare, summarizeClass } from '../../../../src/app/assignments/results/classSummary.ts'
-import { resolveDuplicates } from '../../../../src/app/assignments/results/duplicateHandIns.ts'
-import { withReceivedFiles } from '../../../../src/app/assignments/results/receivedFiles.ts'
 import { listStudents } from '../../../../src/app/assignments/results/studentList.ts'
-import type { ItemGrade, StudentGrade } from '../../../../src/assignments/grades.ts'
+import { collectStudentResults, type GradedHandIn } from '../../../../src/app/assignments/results/studentResults.ts'
+import type { ItemGrade } from '../../../../src/assignments/grades.ts'
 import type { AssignmentItem } from '../../../../src/assignments/items.ts'
-import { idsOfItems, namesOfItems } from '../../../../src/engine/text/collections.ts'
+import { receiveFile } from '../../../../src/assignments/receiveFiles.ts'
+import { selectHandIns } from '../../../../src/assignments/selectHandIns.ts'
+import { idsOfItems } from '../../../../src/engine/text/collections.ts'
+import { formatHandIn } from '../../../support/grading.ts'
 
 const QUESTION = { id: 'a', kind: 'question', keyStep: { at: '' } } as AssignmentItem
 const PERSONAL_PROBLEM = { id: 'a', kind: 'problem', keyStep: { at: '' } } as AssignmentItem
@@ -14,9 +16,17 @@ const TWO_QUESTIONS = [QUESTION, { ...QUESTION, id: 'b' }]
 const CORRECT = { score: 1, answer: 'R = 5' }
 const wrong = (answer: string, mistake?: string) => ({ answer, ...(mistake && { mistake }) })
 
-function createStudent(id: string, ...grades: Partial<ItemGrade>[]): StudentGrade {
+function createStudent(id: string, ...grades: Partial<ItemGrade>[]): GradedHandIn {
   const items = grades.map((grade, i) => ({ id: 'ab'.charAt(i), score: 0, max: 1, reason: '', ...grade }))
-  return { id, file: `${id}.json`, score: items.reduce((sum, { score }) => sum + score, 0), max: items.length, items }
+  return {
+    id,
+    file: `${id}.json`,
+    score: items.reduce((sum, { score }) => sum + score, 0),
+    max: items.length,
+    items,
+    key: id,
+    handIn: JSON.parse(formatHandIn(id, {})),
+  }
 }
 
 const createClass = (...grades: Partial<ItemGrade>[]) => grades.map((grade, i) => createStudent(`s${i}`, grade))
@@ -48,6 +58,27 @@ describe('the summary of an item', () => {
     expect(summary?.mostCommonWrong).toMatchObject({ answer: undefined, students: { length: 2 } })
   })
 
+  test('counts an undecided answer neither as wrong nor as missing', () => {
+    const unknown = { answer: 'z', mistake: 'Unknown.', undecided: true } as const
+    expect(summarize(QUESTION, unknown, unknown, { undecided: true }, wrong('y'))).toMatchObject({
+      unansweredCount: 0,
+      undecided: { length: 3 },
+      mostCommonWrong: { answer: 'y', isTied: false },
+    })
+  })
+
+  test('does not compare the answers of students who had other numbers than the problem has now', () => {
+    const students = [5, 5, 8, 9, 10].map((seed, i) => ({
+      ...createStudent(`s${i}`, wrong(seed === 5 ? '4' : '7')),
+      handIn: JSON.parse(formatHandIn(`s${i}`, { a: { seed } })),
+    }))
+    const shared = { ...PERSONAL_PROBLEM, keyStep: { at: '5' } } as AssignmentItem
+    expect(summarizeClass([shared], students).items[0]).toMatchObject({
+      otherNumbersCount: 3,
+      mostCommonWrong: { answer: '4' },
+    })
+  })
+
   test('reports a tie', () => {
     expect(summarize(QUESTION, wrong('x'), wrong('y'))?.mostCommonWrong?.isTied).toBe(true)
   })
@@ -58,7 +89,7 @@ describe('the summary of an item', () => {
 })
 
 describe('the headline', () => {
-  const describeStudents = (fileCount: number, ...students: StudentGrade[]) =>
+  const describeStudents = (fileCount: number, ...students: GradedHandIn[]) =>
     Object.values(describeClass(summarizeClass(TWO_QUESTIONS, students), fileCount)).join('')
   const [both, first, second] = [
     createStudent('x', CORRECT, CORRECT),
@@ -73,27 +104,28 @@ describe('the headline', () => {
     expect(describeStudents(3, both, first, second)).toBe('3 files are graded: the mean score is 1.33 of 2')
   })
 
+  test('does not call an item the hardest because of its undecided answers', () => {
+    expect(describeStudents(2, both, createStudent('y', CORRECT, { undecided: true }))).not.toContain('hardest')
+  })
+
   test('claims no mean without a class', () => {
     expect(describeStudents(1, first)).toBe('1 file is graded: the score is 1 of 2')
     expect(describeStudents(4)).toBe('No file is graded')
   })
 })
 
-test('neither of two files with one ID counts until one is chosen, and a third file cancels the choice', () => {
-  const graded = [createStudent('s1', {}), createStudent('S1', CORRECT), createStudent('s2', {})]
-  const choices = new Map([['s1', { file: 'S1.json', candidateCount: 2 }]])
-  expect(idsOfItems(resolveDuplicates(graded, new Map()).students)).toEqual(['s2'])
-  expect(idsOfItems(resolveDuplicates(graded, choices).students)).toEqual(['S1', 's2'])
-  expect(idsOfItems(resolveDuplicates([...graded, createStudent(' s1', {})], choices).students)).toEqual(['s2'])
-})
-
-test('adding files skips those that were added before, and renames a changed file', () => {
-  const file = { name: 'work.json', content: 'first' }
-  const report = { file: 'report.pdf', reason: 'A PDF.' }
-  const before = { files: [file], unreadable: [report] }
-  const { files, unreadable } = withReceivedFiles(before, [file, report, { ...file, content: 'second' }])
-  expect(namesOfItems(files)).toEqual(['work.json', 'work (2).json'])
-  expect(unreadable).toEqual([report])
+test('neither of two hand-ins with one ID counts until one is chosen, and a third cancels the choice', async () => {
+  const receive = (student: string, a: string) =>
+    receiveFile({ name: a, content: formatHandIn(student, { a }) }, 0, async () => {})
+  const files = (await Promise.all([receive('s1', 'x'), receive('S1', 'y'), receive('s2', 'z')])).flat()
+  const withThird = [...files, ...(await receive(' s1', 'w'))]
+  const grades = new Map(withThird.map(({ fingerprint }) => [fingerprint, []]))
+  const { students, duplicates } = collectStudentResults(selectHandIns(files), grades, new Map())
+  expect(idsOfItems(students)).toEqual(['s2'])
+  const candidates = duplicates[0].candidates.map(({ key }) => key)
+  const choices = new Map([['s1', { chosen: candidates[1], candidates }]])
+  expect(idsOfItems(collectStudentResults(selectHandIns(files), grades, choices).students)).toEqual(['S1', 's2'])
+  expect(idsOfItems(collectStudentResults(selectHandIns(withThird), grades, choices).students)).toEqual(['s2'])
 })
 
 test('students are found by a part of their ID, and sorted by ID or score', () => {

@@ -12,7 +12,8 @@ import {
 import { removeDraftItem, updateDraftKeyStep } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
 import { restoreOverlongFields, truncateOverlongFields } from '../../../../src/app/lecture/editor/model/longTexts.ts'
 import { LECTURE_LIMITS } from '../../../../src/engine/lecture/lectureSchema.ts'
-import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
+import { parseLectureFile } from '../../../../src/loading/readLecture.ts'
+import { withKinds } from '../../../../src/loading/screenKinds.ts'
 import { unsavedDrafts } from '../../../../src/store/drafts/DraftStore.ts'
 import { useNotices } from '../../../../src/store/notices.ts'
 import { idOf, outlineOf, sampleDraft } from './sampleDraft.ts'
@@ -59,7 +60,9 @@ test('texts that are too long are kept and stored, beside a valid file', () => {
   expect(editDraft((draft) => updateDraftKeyStep(draft, id, texts))).toBe(true)
   expect(truncateOverlongFields(editor().draft).errors).toHaveLength(2)
   const { fileText, longTexts } = readStoredDraft(editor().draftId)
-  const restored = restoreOverlongFields(parseLectureFile(fileText).file, longTexts)
+  const { file } = parseLectureFile(fileText)
+  const sections = file.sections.map((section) => ({ ...section, stops: section.stops.map(withKinds) }))
+  const restored = restoreOverlongFields({ ...file, sections }, longTexts)
   expect(restored.sections[0].stops[0].beats[1]).toMatchObject(texts)
 })
 

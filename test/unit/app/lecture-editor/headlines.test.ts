@@ -12,10 +12,11 @@ import { EMPTY_LECTURE } from '../../../../src/app/lecture/editor/model/lectureD
 import { proposeKeyStepChecks } from '../../../../src/app/lecture/editor/model/proposeKeyStepChecks.ts'
 import { computeRunResultAtStep, createKeyStepOfRun } from '../../../../src/app/lecture/editor/model/runKeyStep.ts'
 import { serializeLecture } from '../../../../src/engine/lecture/lecture.ts'
-import { parseLectureFile } from '../../../../src/engine/lecture/parseLectureFile.ts'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { doAllResultChecksPass } from '../../../../src/engine/run/resultSnapshot.ts'
 import { LABS } from '../../../../src/labs/registry.ts'
+import { parseLectureFile } from '../../../../src/loading/readLecture.ts'
+import { withKinds } from '../../../../src/loading/screenKinds.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
@@ -59,7 +60,7 @@ test.for(LABS.map(({ firstScenario }) => firstScenario))(
     const isChecked = (step) =>
       beats[step].check.length > 0 && doAllResultChecksPass(beats[step], computeRunResultAtStep(run, step))
     expect(steps.filter((step) => !isChecked(step))).toEqual([])
-    const sections = [{ title: '', stops: [{ title: '', scenario: name, beats }] }]
+    const sections = [{ title: '', stops: [withKinds({ title: '', scenario: name, beats })] }]
     expect(parseLectureFile(serializeLecture({ ...EMPTY_LECTURE, sections })).ok).toBe(true)
   },
 )

@@ -1,10 +1,15 @@
 /** @module-tag slow */
+import { withKinds } from '../../../../src/loading/screenKinds.ts'
 import '../../../support/loadApp.ts'
 import { beforeEach, expect, test, vi } from 'vitest'
 import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
 import { editDraft, editKeyStep, startDraft, useLectureEditor } from '../../../../src/app/lecture/editor/editorStore.ts'
 import { addStepToDraft, addStopToDraft } from '../../../../src/app/lecture/editor/model/addStop.ts'
-import { moveDraftItem, removeDraftItem } from '../../../../src/app/lecture/editor/model/draftEdits.ts'
+import {
+  changeKindOfDraftKeyStep,
+  moveDraftItem,
+  removeDraftItem,
+} from '../../../../src/app/lecture/editor/model/draftEdits.ts'
 import {
   createDraftLectureStop,
   createLectureDraft,
@@ -37,7 +42,7 @@ async function reload() {
 }
 
 const storedAnswers = async () =>
-  (await reload()).flatMap(({ beats }) => beats.filter(({ answer }) => answer).map(({ claim }) => claim))
+  (await reload()).flatMap(({ beats }) => beats.filter(({ kind }) => kind === 'answer').map(({ claim }) => claim))
 
 beforeEach(() => {
   localStorage.clear()
@@ -53,7 +58,7 @@ beforeEach(() => {
     createLectureDraft({
       ...EMPTY_LECTURE,
       sections: [
-        { title: 'S', stops },
+        { title: 'S', stops: stops.map(withKinds) },
         { title: 'Other', stops: [] },
       ],
     }),
@@ -83,6 +88,13 @@ test('an answer that is moved away from its question is stored as a plain screen
 test('an edit that leaves a question without a correct choice is refused', async () => {
   expect(editKeyStep(id('Q'), { choices: NEW_QUESTION_CHOICES.slice(1) })).toBe(false)
   expect((await reload())[0].beats[0].choices).toEqual(NEW_QUESTION_CHOICES)
+})
+
+test('a change of the kind keeps the headline and the body, and stores no field of the old kind', async () => {
+  editKeyStep(id('T'), { body: { paragraph: 'Why?' }, notes: 'Ask first.' })
+  editDraft((draft) => changeKindOfDraftKeyStep(draft, id('T'), { kind: 'plain' }))
+  const [, show] = await reload()
+  expect(show.beats[2]).toEqual(screen('T', { kind: 'plain', body: { paragraph: 'Why?' }, notes: 'Ask first.' }))
 })
 
 test('long texts in the new fields survive a reload, and blank lines are not stored', async () => {

@@ -6,12 +6,14 @@ import {
   listDraftStops,
 } from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
 import { withLectureIds } from '../../../../src/engine/lecture/lectureIds.ts'
+import { withKinds } from '../../../../src/loading/screenKinds.ts'
 
-export const sampleStop = (title: string, ...claims: string[]) => ({
-  title,
-  scenario: `scenario-${title}`,
-  beats: claims.map((claim) => ({ at: 'start', claim, check: [] })),
-})
+export const sampleStop = (title: string, ...claims: string[]) =>
+  withKinds({
+    title,
+    scenario: `scenario-${title}`,
+    beats: claims.map((claim) => ({ at: 'start', claim, check: [] })),
+  })
 
 export const SAMPLE_LECTURE = withLectureIds({
   ...EMPTY_LECTURE,

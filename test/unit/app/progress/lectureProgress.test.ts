@@ -120,7 +120,10 @@ describe.each(Object.entries(STUDY_TWO_STOPS))('progress that was stored by %s',
     study()
     const shorter = await read({ ...FILE, sections: [{ title: 'Sec café', stops: FILE.sections[0].stops.slice(1) }] })
     updateLectureStudyProgress(own(shorter), () => ({}))
-    expect(progressOf(shorter)).toMatchObject({ finished: [question.id], removedStopCount: 1 })
+    expect(progressOf(shorter)).toMatchObject({
+      finished: [question.id],
+      removedStops: [{ path: 'Sec café/Text café' }],
+    })
     expect(finishedTitles(original)).toEqual(['Text café', 'Q'])
   })
 })
@@ -154,7 +157,7 @@ describe('IDs', () => {
   })
 
   test('repeated titles and headlines get distinct IDs, and a written ID is never taken', () => {
-    const stop = { title: 'Q', beats: [{ claim: 'Same', choices: [] }] }
+    const stop = { title: 'Q', beats: [{ kind: 'question', claim: 'Same', choices: [] }] }
     const sections = [
       { title: 'S', stops: [stop, stop] },
       { title: 'S', stops: [stop, { id: 's-q', title: 'Z', beats: [] }] },

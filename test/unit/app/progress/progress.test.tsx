@@ -128,7 +128,7 @@ describe('importing', () => {
       [
         "This is not a progress file. Choose a file that “Export progress” saved.",
         "The field study is missing.",
-        "invalid JSON: line 1, column 105: expected the closing quote, but the input ends here",
+        "invalid JSON: line 1, column 100: this text has no closing quote on its line",
         "The file is from another version of Clusterscope. This version reads "clusterscope-progress/1".",
         "study.lessons[1]: expected text, got 7",
         "The file has more progress than the browser can store.",

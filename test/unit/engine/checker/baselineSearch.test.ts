@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { expect, test } from 'vitest'
-import { loadScenarioFromText } from '../../../../src/cli/portable/loadScenario.ts'
+import { loadScenarioFromText } from '../../../../src/library/loadScenario.ts'
 import { runBaselineSearch } from '../../../bench/baselineSearch.ts'
 import { formatQuorumScenario } from '../../../bench/quorumModel.ts'
 

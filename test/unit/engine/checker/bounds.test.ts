@@ -13,6 +13,15 @@ const questionOf = (scenario, options = {}, step = 0) =>
 const writeBack = publicScenario('quorum-write-back')
 const twoServers = raftScenario({ servers: ['S1', 'S2'] })
 
+test('a search with the scenario’s own crashes states the rule that limits them', () => {
+  const ring = chordScenario([])
+  const rulesOf = (scenario, bounds = {}) =>
+    runModelCheck(questionOf(scenario, { bounds: { states: 5, ...bounds } })).rules
+  const [rule] = rulesOf(ring, { crashes: 1 }).filter((rule) => /crashes a node/.test(rule))
+  expect(rulesOf(ring)).not.toContain(rule)
+  expect(rulesOf({ ...ring, may: [{ do: 'crash', node: 20 }] })).toContain(rule)
+})
+
 describe('a search that stops early', () => {
   test.each([
     ['states', { states: 50 }],

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getStepDetailsWithHeadline } from '../../../../src/labs/chord/model/headlineNodes.ts'
+import { findSubjectsOfHeadline } from '../../../../src/narration/story/subjectsOfHeadline.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
-import { findSubjectsOfHeadline } from '../../../../src/upgrade/subjectsOfHeadline.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const toKeyStep = (claim: string, checkedPaths: string[]) => ({

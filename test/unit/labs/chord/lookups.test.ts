@@ -71,7 +71,7 @@ describe('C4 (CS162 slide 29): comparing a lookup by fingers with a lookup by su
         "Fingers again: 3 hops",
       ]
     `)
-    const after = lookups([look, { do: 'fail', node: 20 }, look])
+    const after = lookups([look, { do: 'crash', node: 20 }, look])
     expect(after.comparison(after.recording.length)?.lookups[1]?.repeatNote).toContain('20')
     expect(after.texts(after.recording.length)?.[1]).toMatchInlineSnapshot(
       `"Fingers again, after node 20 crashed: lost after 0 hops"`,
@@ -160,7 +160,7 @@ describe('choosing the lookups to compare', () => {
   })
 
   test('a failed lookup reports its number of hops', () => {
-    const everyOther = [20, 32, 45, 112].map((node) => ({ do: 'fail', node }))
+    const everyOther = [20, 32, 45, 112].map((node) => ({ do: 'crash', node }))
     const { progress, texts, recording } = lookups([...everyOther, { ...lookup, routing: 'successor' }], {
       successors: 2,
     })
@@ -171,7 +171,7 @@ describe('choosing the lookups to compare', () => {
   test('the lookup stays visible while a node waits for a reply that never arrives', () => {
     const { progress, recording } = lookups(
       [
-        { do: 'fail', node: 20 },
+        { do: 'crash', node: 20 },
         { ...lookup, routing: 'finger' },
       ],
       { successors: 2 },
@@ -227,7 +227,7 @@ describe('the explanation of the chosen finger', () => {
 
 test('a lookup whose message is lost keeps the hops that it has made', () => {
   const look = { do: 'lookup', key: 42, from: 80, routing: 'successor' }
-  const { recording, progress } = lookups([{ do: 'fail', node: 20 }, look])
+  const { recording, progress } = lookups([{ do: 'crash', node: 20 }, look])
   expect(progress(recording.length - 1)).toEqual([['successor', 'pending', 2, '80 96 112']])
   expect(progress(recording.length)).toEqual([['successor', 'lost', 2, '80 96 112']])
 })

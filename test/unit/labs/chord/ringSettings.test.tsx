@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs'
 import { render, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, test } from 'vitest'
-import { parseScenario } from '../../../../src/engine/scenario/parseScenario.ts'
 import { RingNodesAndBitsForm } from '../../../../src/labs/chord/settings/RingNodesAndBitsForm.tsx'
 import { scenarioFormats } from '../../../../src/narration/registry.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
+import { parseScenario } from '../../../support/parseScenario.ts'
 
 const nodes = () => mainSession.getState().opened.scenario.config.nodes
 const increaseBits = () => userEvent.click(screen.getAllByRole('button').at(-1))

@@ -120,7 +120,7 @@ describe('machines of a ring with virtual nodes', () => {
   })
 
   test('a replicated key is counted once, even after a node fails', () => {
-    const copied = chordScenario([{ do: 'fail', node: 411 }], {
+    const copied = chordScenario([{ do: 'crash', node: 411 }], {
       config: { ...(scenario.config as object), successors: 2, replicas: 2 },
       seed: 3,
     })
@@ -157,7 +157,7 @@ describe('half of a ring fails', () => {
   })
 
   test('only live nodes are chosen to fail', () => {
-    const failed = chordScenario([{ do: 'fail', node: 15 }])
+    const failed = chordScenario([{ do: 'crash', node: 15 }])
     const recording = recordedChord(failed)
     expect(pickRandomNodesToCrash(recording.frame(recording.length), 99, 1)).not.toContain(15)
   })

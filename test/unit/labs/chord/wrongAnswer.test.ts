@@ -15,7 +15,7 @@ const config = {
   variant: 'paper',
   successors: 1,
 }
-const crashes = [14, 21, 32].map((node) => ({ do: 'fail', node }))
+const crashes = [14, 21, 32].map((node) => ({ do: 'crash', node }))
 const lookup = { do: 'lookup', from: 8, key: 30 }
 
 function wrongAtEnd(actions: readonly Document[]) {
@@ -35,7 +35,7 @@ test('an answer from a node that does not own the key is reported as wrong, with
 test('nothing is reported for a correct answer, or after the next event', () => {
   expect(wrongAtEnd([lookup])).toBeUndefined()
   expect(wrongAtEnd([...crashes, { ...lookup, key: 40 }])).toBeUndefined()
-  expect(wrongAtEnd([...crashes, lookup, { do: 'fail', node: 56 }])).toBeUndefined()
+  expect(wrongAtEnd([...crashes, lookup, { do: 'crash', node: 56 }])).toBeUndefined()
 })
 
 test('a compared lookup is marked as wrong based on the ring at the time of its answer', () => {

@@ -1,5 +1,5 @@
+import { readdirSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { EXAMPLE_SOURCES, readAllExampleSources } from '../../../../scripts/example-protocols/sources.ts'
 import { layOutCustomProtocolFigure } from '../../../../src/labs/custom/layout/customLayout.ts'
 import { layOutCustomStepMarks } from '../../../../src/labs/custom/layout/stepMarks.ts'
 import { collectNodeCardContents } from '../../../../src/labs/custom/model/cardSamples.ts'
@@ -7,6 +7,7 @@ import { buildNodeCards } from '../../../../src/labs/custom/model/nodeCards.ts'
 import { splitAtColoredWords } from '../../../../src/labs/custom/model/valueColors.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { locateKeySteps } from '../../../../src/narration/story/keyStepClaims.ts'
+import { EXAMPLE_SOURCES, readExampleSource } from '../../../../src/protocols/custom/examples.ts'
 import { loadProtocolModule } from '../../../../src/protocols/custom/runtime/protocolSandbox.ts'
 import { customScenario } from '../../../support/customProtocol.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
@@ -53,8 +54,13 @@ test('two-phase commit outlines the blocked participants and their lost queries'
   expect([outlines.length, arrivals.map(({ isLost }) => isLost)]).toEqual([1, [true, true]])
 })
 
-test.each(Object.entries(readAllExampleSources()))('%s has a view and pseudocode', { tags: ['slow'] }, (_, source) => {
-  const { view, pseudocode } = loadProtocolModule(source)
+const FILES_AND_VARIANTS = [
+  ...readdirSync('public/protocols').filter((file) => file.endsWith('.js')),
+  ...Object.keys(EXAMPLE_SOURCES).filter((name) => EXAMPLE_SOURCES[name].bug),
+]
+
+test.each(FILES_AND_VARIANTS)('%s has a view and pseudocode', { tags: ['slow'] }, (name) => {
+  const { view, pseudocode } = loadProtocolModule(readExampleSource(EXAMPLE_SOURCES[name] ?? { file: name }))
   expect([view.error, view.node !== undefined, pseudocode.length > 0]).toEqual([undefined, true, true])
 })
 

@@ -2,6 +2,7 @@
 import '../../../support/loadApp.ts'
 import { readFileSync } from 'node:fs'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
+import { escapeDataFile } from '../../../../src/engine/input/dataFile.ts'
 import { listJobEditorExamples } from '../../../../src/labs/mapreduce/functions/draftExamples.ts'
 import { findErrorInJobDraft } from '../../../../src/labs/mapreduce/functions/findErrorInJobDraft.ts'
 import {
@@ -9,6 +10,7 @@ import {
   PASS_THROUGH_JOB_TEMPLATE,
 } from '../../../../src/labs/mapreduce/functions/functionTemplates.ts'
 import { applyDraftToScenario, createJobDraftFromConfig } from '../../../../src/labs/mapreduce/functions/jobDraft.ts'
+import { NOT_UTF8_TEXT } from '../../../../src/loading/decodeText.ts'
 import { appendFileWithValidHdfsName } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
 import { scenarioOf } from '../../app/testLab.ts'
 
@@ -36,6 +38,12 @@ test('a draft keeps the combiner setting of a scenario', () => {
   const roundTrip = (job, combiner) => apply(createJobDraftFromConfig({ job, combiner })).config
   expect(roundTrip(counting, true)).toMatchObject({ combiner: true, job: { combine: counting.reduce } })
   expect(roundTrip({ ...counting, combine: 'f' }, false)).toMatchObject({ combiner: false, job: { combine: 'f' } })
+})
+
+test('a file that was opened for Python is decoded or refused when the job is in JavaScript', async () => {
+  const draftOf = (bytes) => ({ jobs: [counting], files: [{ name: 'a.txt', text: escapeDataFile(bytes) }] })
+  expect(apply(draftOf(Buffer.from('\ufeffcafé', 'utf16le'))).config.input.files[0].text).toBe('café')
+  expect((await check(draftOf(Buffer.from('café', 'latin1')))).messages).toEqual([`a.txt ${NOT_UTF8_TEXT}.`])
 })
 
 test('files from disk get valid and distinct names', () => {

@@ -13,7 +13,7 @@ import { countMapTasksBeforeBarrier } from '../../../../src/labs/mapreduce/model
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
-import { findSubjectsOfHeadline } from '../../../../src/upgrade/subjectsOfHeadline.ts'
+import { findSubjectsOfHeadline } from '../../../../src/narration/story/subjectsOfHeadline.ts'
 import { jobLayoutAt, jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
 const wordCount = runOf('mapreduce-word-count')

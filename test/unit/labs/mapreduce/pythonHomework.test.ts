@@ -10,6 +10,7 @@ import { findErrorInPythonDraft, recordDroppedPythonJob } from '../../../../src/
 import { mapReduceScenarioFormat } from '../../../../src/protocols/mapreduce/format.ts'
 import { prerecordedOutputLines } from '../../../../src/protocols/mapreduce/recorded/replay.ts'
 import { prerecordedJobsOf } from '../../../../src/protocols/mapreduce/recorded/schema.ts'
+import { readChosenInputFiles } from '../../../../src/ui/code-editor/inputFileDrafts.ts'
 import { HOMEWORK_JOBS } from '../../../support/homeworkJobs.ts'
 import { startPythonForJob } from '../../../support/localPythonJob.ts'
 import { requirePython } from '../../../support/python.ts'
@@ -238,4 +239,20 @@ test('an mrjob job that is pasted as the mapper becomes the program', () => {
     kind: 'mrjob',
     file: { text },
   })
+})
+
+test('a data file keeps its bytes, and an input file must be text', { tags: ['slow'] }, async (context) => {
+  requirePython(context)
+  const mapper =
+    'import sys\nfor line in sys.stdin: print(line.strip(), open("items.txt", encoding="ISO-8859-1").read())'
+  const latin1 = Buffer.from('é', 'latin1')
+  const runWithInput = async (input) => {
+    const files = Object.entries({ 'mapper.py': mapper, 'items.txt': latin1, 'in.txt': input })
+    const texts = {}
+    const chosen = files.map(([name, content]) => new File([content], name))
+    await readChosenInputFiles(chosen, 1000, true, ({ name, text }) => Object.assign(texts, { [name]: text }))
+    return run(texts)
+  }
+  expect((await runWithInput(Buffer.from('\uFEFFü\n', 'utf16le'))).lines).toEqual(['ü é\t'])
+  await expect(runWithInput(latin1)).rejects.toThrow('in.txt is not UTF-8 text')
 })

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
+import { formatSpreadsheetCsv } from '../../../../src/engine/text/csv.ts'
 import {
   createChunkSearcher,
   searchTextForWord,
@@ -10,7 +11,6 @@ import {
   barChartAxisMaximum,
   filterOutputPairs,
   filterRankedWords,
-  formatSpreadsheetCsv,
   mergeWordSpellingVariants,
   sortOutputPairs,
   sortRankedWords,
@@ -202,8 +202,8 @@ describe('the words of a text', () => {
       ['a,"b"', 1],
       ['-', 1],
     ] as const
-    const lines = formatSpreadsheetCsv(['word', 'count'], rows).split('\r\n')
-    expect(lines).toEqual(['\ufeffword,count', '"\'=1+1",-2', '"a,""b""",1', '"\'-",1', ''])
+    const lines = formatSpreadsheetCsv([['word', 'count'], ...rows]).split('\r\n')
+    expect(lines).toEqual(['\ufeffword,count', "'=1+1,-2", '"a,""b""",1', "'-,1", ''])
   })
 
   test('have bars on a rounded scale that fits the largest count', () => {

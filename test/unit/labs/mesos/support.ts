@@ -4,9 +4,9 @@ import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { getMesosTogglesOfWorld } from '../../../../src/labs/mesos/model/participants.ts'
 import { buildMesosScene } from '../../../../src/labs/mesos/scene.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
+import { findSubjectsOfHeadline } from '../../../../src/narration/story/subjectsOfHeadline.ts'
 import type { MesosNodeState } from '../../../../src/protocols/mesos/state.ts'
 import { createStillSceneInput, type SceneKeyStep } from '../../../../src/scene/sceneInput.ts'
-import { findSubjectsOfHeadline } from '../../../../src/upgrade/subjectsOfHeadline.ts'
 
 import { publicScenario, recorded } from '../../../support/scenarios.ts'
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { parseOperationHistory } from '../../../../src/engine/linearizability/readHistory.ts'
 import {
   decodeHistoryUrlState,
-  encodeUrlStateIfTextIsHistory,
+  encodeUrlStateOfHistoryFile,
 } from '../../../../src/labs/quorum/pages/history/userHistoryUrl.ts'
 import {
   checkHistoriesByKey,
@@ -65,7 +65,7 @@ describe('a history that the user provides', () => {
 
   test('is stored in the URL, which is validated', async () => {
     const text = '{:process 0, :type :invoke, :f :read, :value nil}'
-    const urlState = await encodeUrlStateIfTextIsHistory('é.edn', text)
+    const urlState = await encodeUrlStateOfHistoryFile('é.edn', text)
     expect(decodeHistoryUrlState(urlState)).toEqual({ name: 'é.edn', text, initial: '' })
     const errors = [decodeHistoryUrlState(urlState.slice(0, -8)), decodeHistoryUrlState('kept-99')]
     expect(errors).toEqual([expect.any(String), expect.any(String)])
@@ -76,6 +76,5 @@ describe('a history that the user provides', () => {
         "The history was too large to store in the link. Open its file again.",
       ]
     `)
-    expect(await encodeUrlStateIfTextIsHistory('a.txt', 'to be or not to be')).toBeUndefined()
   })
 })

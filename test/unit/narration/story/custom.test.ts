@@ -1,12 +1,8 @@
-import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { EXAMPLE_SOURCES, readUpgradableExampleSources } from '../../../../scripts/example-protocols/sources.ts'
-import { simulate } from '../../../../src/engine/run/simulation.ts'
-import { upgradeReleasedExample } from '../../../../src/narration/custom/story/releasedExamples.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { explainRecordedRun } from '../../../../src/narration/story/explainRun.ts'
-import { upgradeExampleCode } from '../../../../src/upgrade/upgradeExampleCode.ts'
+import { EXAMPLE_SOURCES } from '../../../../src/protocols/custom/examples.ts'
 import {
   applyRandomFaults,
   changeLesson,
@@ -15,7 +11,7 @@ import {
   randomFaults,
 } from '../../../support/changedRuns.ts'
 import { customScenario } from '../../../support/customProtocol.ts'
-import { publicScenario, publicText, recorded } from '../../../support/scenarios.ts'
+import { publicText, recorded } from '../../../support/scenarios.ts'
 
 const LESSONS = Object.keys(EXAMPLE_SOURCES)
 
@@ -252,33 +248,4 @@ describe('a protocol of one’s own', () => {
     expect(conclude(`${ENDLESS} conclusion: (all, run) => run.events[0].text`)).toMatch(/was stopped/)
     expect(conclude(`${ENDLESS} conclusion: (all, run) => run.lost.length + ' losses'`)).toBe('0 losses.')
   })
-})
-
-describe('an example that has changed since its release', () => {
-  /** The upgrade recognizes this code by its SHA-256, so a test passes only if it is the released code. */
-  const RELEASED = JSON.parse(readFileSync('test/released/exampleProtocols.json', 'utf8'))
-
-  test.each(Object.entries(readUpgradableExampleSources()))('%s gets today’s code', (name, source) => {
-    const released = RELEASED[name]
-    expect(released).not.toBe(source)
-    expect(upgradeReleasedExample(released)).toBe(source)
-    expect(upgradeReleasedExample(released.replaceAll('\n', '\r\n'))).toBe(source)
-    expect(upgradeReleasedExample(`${released}// edited`)).toBe(`${released}// edited`)
-  })
-
-  test.each(LESSONS.filter((name) => EXAMPLE_SOURCES[name].file in RELEASED))(
-    '%s keeps its result and its steps',
-    { tags: ['slow'] },
-    async (name) => {
-      const [protocol, current] = [getLoadedProtocol('custom'), publicScenario(name)]
-      const source = RELEASED[name] ?? RELEASED[EXAMPLE_SOURCES[name].file]
-      const stored = { ...current, basedOn: name, config: { source } }
-      const explain = (scenario) => explainRecordedRun(protocol, scenario, recorded(protocol, scenario))
-      // Two-phase commit has gained an end condition, which is the only new field.
-      const { SomeNodeDecides: _added, ...properties } = simulate(protocol, current).properties
-      expect(simulate(protocol, stored)).toEqual({ ...simulate(protocol, current), properties })
-      expect(explain(stored)).toEqual(explain(current))
-      expect((await upgradeExampleCode(stored)).config).toEqual(current.config)
-    },
-  )
 })

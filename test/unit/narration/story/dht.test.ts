@@ -168,7 +168,7 @@ test('the figure does not go back to a step before the user’s partition', () =
 })
 
 test('each of two compared lookups has its own measure', () => {
-  const edit = (old) => ({ ...old, actions: old.actions.toSpliced(1, 0, { do: 'fail', node: 96 }) })
+  const edit = (old) => ({ ...old, actions: old.actions.toSpliced(1, 0, { do: 'crash', node: 96 }) })
   expect(changeLesson('chord-lookup-42', { edit }).measures.slice(0, 2)).toMatchObject([
     { label: 'Lookup of key 42 without fingers', value: 'No answer' },
     { label: 'Lookup of key 42 with fingers', value: '3 hops' },
@@ -185,7 +185,7 @@ test('a lookup that ended before a join names the previous owner and the new own
 test('a key step says why a node adopts a crashed successor', () => {
   const edit = (file) => ({
     ...file,
-    actions: [{ do: 'fail', node: 32 }, ...file.actions.filter(({ node }) => node !== 32)],
+    actions: [{ do: 'crash', node: 32 }, ...file.actions.filter(({ node }) => node !== 32)],
   })
   expect(changeLesson('chord-successor-lists', { edit }).keySteps.map(({ headline }) => headline)).toContain(
     'Node 35 still names the crashed node 32 as its predecessor. Node 15 trusts this reply, so it makes node 32 its successor.',

@@ -21,7 +21,7 @@ describe.each([
 ])('variant %s with %i successors', (variant, successors) => {
   const scenario = (actions, maintenance, network = {}) =>
     chordScenario(actions, { config: { variant, successors, maintenance }, network })
-  const crash = successors > 1 ? [{ do: 'fail', node: 20 }] : []
+  const crash = successors > 1 ? [{ do: 'crash', node: 20 }] : []
 
   test.each([
     ['stabilize', [JOIN, { do: 'stabilize', node: 50 }, { do: 'stabilize', node: 44 }]],

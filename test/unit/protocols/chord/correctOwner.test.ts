@@ -5,7 +5,7 @@ const config = { bits: 8, nodes: [19, 41, 77, 120, 164, 201, 243], routing: 'fin
 
 test.each(['lookup', 'get'])('a %s that ends at the first live node is ok although the ring is broken', (verb) => {
   const actions = [
-    { do: 'fail', node: 41 },
+    { do: 'crash', node: 41 },
     { do: verb, from: 164, key: 30 },
   ]
   const { operations, properties } = chordResult(chordScenario(actions, { config }))
@@ -16,7 +16,7 @@ test.each(['lookup', 'get'])('a %s that ends at the first live node is ok althou
 test('a lookup that skips a live node of a broken ring is not ok', () => {
   // Node 19 has no finger to node 77, so it falls back to node 120.
   const actions = [
-    { do: 'fail', node: 60 },
+    { do: 'crash', node: 60 },
     { do: 'lookup', from: 164, key: 30 },
   ]
   const skipping = { ...config, nodes: [19, 60, 77, 120, 164, 201, 243] }

@@ -27,7 +27,7 @@ describe('the corrected protocol (Zave 2017, How to Make Chord Correct)', () => 
   test('when a dead successor is removed, an artificial entry at the end keeps the list full', () => {
     const recording = recordedChord(
       corrected([
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'stabilize', node: 8 },
       ]),
     )
@@ -40,7 +40,7 @@ describe('the corrected protocol (Zave 2017, How to Make Chord Correct)', () => 
   test('rectify accepts a more distant predecessor when the current predecessor is dead', () => {
     const { node } = chordResult(
       corrected([
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'stabilize', node: 8 },
       ]),
     )

@@ -22,7 +22,7 @@ describe('a leaving node transfers its keys', () => {
   })
 
   test.each(['lecture', 'paper', 'corrected'])('to the next live node if its successor has crashed (%s)', (variant) => {
-    const actions = [{ do: 'fail', node: 20 }, { do: 'leave', node: 15 }, { do: 'maintain', rounds: 3 }, get(14)]
+    const actions = [{ do: 'crash', node: 20 }, { do: 'leave', node: 15 }, { do: 'maintain', rounds: 3 }, get(14)]
     expect(run(actions, { variant, successors: 3 }).operations).toMatchObject([{ owner: 32, value: 'V14' }])
   })
 
@@ -53,7 +53,7 @@ describe('a key that no live node stores', () => {
   test('violates EveryKeyFound', () => {
     const { properties } = run(
       [
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'maintain', rounds: 3 },
       ],
       { successors: 2 },
@@ -63,7 +63,7 @@ describe('a key that no live node stores', () => {
 
   test('is found again when its node recovers', () => {
     const actions = [
-      { do: 'fail', node: 15 },
+      { do: 'crash', node: 15 },
       { do: 'recover', node: 15 },
       { do: 'maintain', rounds: 3 },
     ]
@@ -77,7 +77,7 @@ describe('the ring of the 2003 paper survives one crash', () => {
   test('with manual maintenance', () => {
     const { properties } = run(
       [
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'maintain', rounds: 4 },
       ],
       paper,
@@ -89,7 +89,7 @@ describe('the ring of the 2003 paper survives one crash', () => {
     const maintenance = { stabilize_ms: { min: 500, max: 1500 }, checkPredecessor_ms: 1000 }
     for (let seed = 1; seed <= 30; seed++) {
       const { properties } = run(
-        [{ do: 'fail', node: 15, at_ms: 2000 }],
+        [{ do: 'crash', node: 15, at_ms: 2000 }],
         { ...paper, maintenance },
         { seed, until_ms: 20_000 },
       )
@@ -137,9 +137,9 @@ test('a lookup fails without an owner if a node on its path crashes while holdin
   const recording = recordedChord(
     chordScenario(
       [
-        { do: 'fail', node: 51 },
+        { do: 'crash', node: 51 },
         { do: 'lookup', from: 8, key: 54, at_ms: 0 },
-        { do: 'fail', node: 42, at_ms: 15 },
+        { do: 'crash', node: 42, at_ms: 15 },
         { do: 'lookup', from: 8, key: 54 },
       ],
       {

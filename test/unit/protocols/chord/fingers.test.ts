@@ -116,7 +116,7 @@ describe('the ring 1, 8, 14, 21, 32, 38, 42, 48, 51, 56 (Stoica et al. 2003, m =
     expect(properties.Ideal).toBe('holds')
   })
 
-  const failures = [14, 21, 32].map((node) => ({ do: 'fail', node }))
+  const failures = [14, 21, 32].map((node) => ({ do: 'crash', node }))
   const lookup30 = { do: 'lookup', from: 8, key: 30 }
 
   test('without a successor list, after nodes 14, 21 and 32 crash, the lookup of key 30 returns node 42 instead of node 38 (IV-E.3)', () => {

@@ -43,7 +43,7 @@ describe('FingersCorrect', () => {
     [
       'nodes join, crash, recover and leave',
       afterJoin(3, { successors: 3 }, [
-        { do: 'fail', node: 29 },
+        { do: 'crash', node: 29 },
         { do: 'recover', node: 29 },
         { do: 'leave', node: 2 },
         { do: 'maintain', rounds: 2 },
@@ -131,7 +131,7 @@ describe('the milestones of a repair', () => {
   })
 
   test.each([
-    ['fail', chordMilestones.ringRepaired()],
+    ['crash', chordMilestones.ringRepaired()],
     ['leave', RING_STABILIZED_MILESTONE],
   ])('stabilization counts as a repair only after a crash (%s)', (verb, expected) => {
     const later = [
@@ -152,12 +152,12 @@ describe('the milestones of a repair', () => {
   })
 
   test.each(['finger', 'successor'])('a later crash replaces the repair as the last milestone (%s)', (routing) => {
-    expect(lastMilestone(afterJoin(3, { routing }, [{ do: 'fail', node: 8 }])).id).toBe('crash(8)')
+    expect(lastMilestone(afterJoin(3, { routing }, [{ do: 'crash', node: 8 }])).id).toBe('crash(8)')
   })
 
   test('a node that recovers after the ring has closed without it makes another repair necessary', () => {
     const later = [
-      { do: 'fail', node: 8 },
+      { do: 'crash', node: 8 },
       { do: 'maintain', rounds: 4 },
       { do: 'recover', node: 8 },
     ]
@@ -165,7 +165,7 @@ describe('the milestones of a repair', () => {
   })
 
   test('a trace has the same milestones as a recording', () => {
-    const scenario = afterJoin(3, {}, [{ do: 'fail', node: 8 }])
+    const scenario = afterJoin(3, {}, [{ do: 'crash', node: 8 }])
     const stream = new StepStream(narratedChordProtocol, scenario)
     const { steps } = recordedChord(scenario)
     expect(steps.map(() => stream.next().step.milestone)).toEqual(steps.map(({ milestone }) => milestone))

@@ -5,7 +5,7 @@ import { narratedChordProtocol } from '../../../../src/narration/chord/protocol.
 import { chordResult, chordRun, chordScenario, type Document, recordedChord } from '../../../support/scenarios.ts'
 
 const lookup = (config: Document, dead: readonly number[] = [20, 32]) =>
-  chordScenario([...dead.map((node) => ({ do: 'fail', node })), { do: 'lookup', from: 4, key: 40 }], {
+  chordScenario([...dead.map((node) => ({ do: 'crash', node })), { do: 'lookup', from: 4, key: 40 }], {
     config: { mode: 'iterative', variant: 'paper', ...config },
   })
 
@@ -80,7 +80,7 @@ describe('a node on the path that has no live node to suggest', () => {
       { do: 'join', node: 20, via: 4 },
       { do: 'stabilize', node: 20 },
       { do: 'stabilize', node: 8 },
-      { do: 'fail', node: 4 },
+      { do: 'crash', node: 4 },
       { do: 'lookup', from: 8, key: 6 },
     ],
     { config: { nodes: [4, 8], mode: 'iterative', variant: 'paper' } },
@@ -104,7 +104,7 @@ describe('a path that is truncated after 1,024 nodes', () => {
     const dead = nodes.filter((_, i) => i % 3 === 2)
     const lookupIn = (mode: string) => {
       const config = { bits: 12, nodes, successors: 2, routing: 'successor', variant: 'paper', mode }
-      const fail = dead.map((node) => ({ do: 'fail', node, at_ms: 0 }))
+      const fail = dead.map((node) => ({ do: 'crash', node, at_ms: 0 }))
       const { operations } = chordResult(
         chordScenario([...fail, { do: 'lookup', from: 0, key: 3991, at_ms: 1 }], { config }),
       )

@@ -23,7 +23,7 @@ describe('Zave 2012, figure "AtMostOneRing": an ideal ring of nodes 25 and 60 wi
   const scenario = publicScenario('chord-broken-two-rings')
 
   test('before the crashes, node 25 has the list [31, 25], because stabilize replaced only the first entry', () => {
-    const failing = scenario.actions.findIndex((action) => action.do === 'fail')
+    const failing = scenario.actions.findIndex((action) => action.do === 'crash')
     const { node, properties } = chordResult({ ...scenario, actions: scenario.actions.slice(0, failing) })
     expect([node(25), node(60)]).toMatchObject([{ successors: [31, 25] }, { successors: [19, 60] }])
     expect(properties.AtMostOneRing).toBe('holds')
@@ -85,7 +85,7 @@ describe('Zave 2012, figure "AtLeastOneRing": node 12 creates a ring, and nodes 
   })
 
   test('without the crash of node 10, the ring does not break', () => {
-    const actions = scenario.actions.filter((action) => action.do !== 'fail')
+    const actions = scenario.actions.filter((action) => action.do !== 'crash')
     expect(firstViolation({ ...scenario, actions }, 'AtLeastOneRing')).toBeUndefined()
   })
 
@@ -128,7 +128,7 @@ describe("Zave's assumption of r + 1 members in the corrected scenarios", () => 
       const scenario = chordScenario(
         [
           { do: 'lookup', from: 4, key: 30 },
-          { do: 'fail', node: 20 },
+          { do: 'crash', node: 20 },
         ],
         { config: { nodes: [4, 20, 44], successors: 2, variant } },
       )

@@ -115,7 +115,7 @@ test('after a timeout, the lookup skips the finger that did not reply, and the n
   const recording = recordedChord(
     chordScenario(
       [
-        { do: 'fail', node: 20 },
+        { do: 'crash', node: 20 },
         { do: 'lookup', from: 80, key: 42 },
       ],
       { config: { bits: 7, nodes: [20, 32, 45, 80, 96, 112], routing: 'finger', successors: 2 } },

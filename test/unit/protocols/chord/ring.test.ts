@@ -313,14 +313,14 @@ describe('joins, leaves and crashes', () => {
 
   test('properties are undecided while "all" nodes crash, and the ring is ideal after they recover', () => {
     const all = (...verbs: readonly string[]) => chordScenario(verbs.map((verb) => ({ do: verb, node: 'all' })))
-    const recording = recordedChord(all('fail', 'recover'))
+    const recording = recordedChord(all('crash', 'recover'))
     const ideal = chordProperties.properties.findIndex(({ name }) => name === 'SuccessorsCorrect')
     const [during, after] = [7, 8].map((step) => recording.frame(step).verdicts[ideal])
     expect([during?.isUndecided, after?.isUndecided]).toEqual([true, true])
     expect(during?.outside).not.toBe(after?.outside)
     expect(during?.outside).toMatchInlineSnapshot(`"not checked while nodes are crashing"`)
     expect(after?.outside).toMatchInlineSnapshot(`"no live nodes"`)
-    expect(chordResult(all('fail', 'recover')).properties.Ideal).toBe('holds')
+    expect(chordResult(all('crash', 'recover')).properties.Ideal).toBe('holds')
   })
 
   test('maintain fills the finger tables with either routing, after node 6 joins the 3-bit ring 0, 1, 3', () => {
@@ -362,7 +362,7 @@ describe('joins, leaves and crashes', () => {
   test('a lookup that reaches a crashed node is lost and gets no reply', () => {
     const { operations } = chordResult(
       chordScenario([
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'lookup', from: 8, key: 14 },
         { do: 'lookup', from: 20, key: 14 },
       ]),
@@ -413,7 +413,7 @@ describe('joins, leaves and crashes', () => {
 
   test('a node that has crashed can rejoin, and maintenance makes the ring ideal', () => {
     const rejoin = [
-      { do: 'fail', node: 15 },
+      { do: 'crash', node: 15 },
       { do: 'join', node: 15, via: 4 },
     ]
     const rounds = { do: 'maintain', rounds: 10 }
@@ -423,7 +423,7 @@ describe('joins, leaves and crashes', () => {
   test('a node that recovers keeps the pointers that it had before the crash', () => {
     const { node, properties } = chordResult(
       chordScenario([
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'recover', node: 15 },
       ]),
     )

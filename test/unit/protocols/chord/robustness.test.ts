@@ -39,7 +39,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
   test('after a timeout, a dead successor is replaced by the next node in the list', () => {
     const recording = recordedChord(
       withLists([
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'stabilize', node: 8 },
       ]),
     )
@@ -56,7 +56,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
   test('check_predecessor sets a dead predecessor to nil and keeps a live predecessor', () => {
     const { node } = chordResult(
       withLists([
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'checkPredecessor', node: 20 },
         { do: 'checkPredecessor', node: 32 },
       ]),
@@ -71,7 +71,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
         const { properties } = chordResult(
           withLists(
             [
-              { do: 'fail', node: failed },
+              { do: 'crash', node: failed },
               { do: 'maintain', rounds: 5 },
             ],
             { variant },
@@ -91,7 +91,7 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
     const dead = [8, 20, 35, 58]
     const live = LECTURE_NODES.filter((id) => !dead.includes(id))
     const actions = [
-      ...dead.map((node) => ({ do: 'fail', node })),
+      ...dead.map((node) => ({ do: 'crash', node })),
       ...live.flatMap((from) => [0, 6, 17, 33, 40, 60].map((key) => ({ do: 'lookup', from, key }))),
     ]
     const { operations } = chordResult(withLists(actions, { routing, mode, variant: 'paper' }))
@@ -103,10 +103,10 @@ describe('C5 (CS162 slide 30): each node keeps the k > 1 immediate successors', 
   test('a query fails when no node is left to try, and the run ends', () => {
     const { operations } = chordResult(
       withLists([
-        { do: 'fail', node: 8 },
-        { do: 'fail', node: 15 },
-        { do: 'fail', node: 20 },
-        ...[32, 35, 44, 58].map((node) => ({ do: 'fail', node })),
+        { do: 'crash', node: 8 },
+        { do: 'crash', node: 15 },
+        { do: 'crash', node: 20 },
+        ...[32, 35, 44, 58].map((node) => ({ do: 'crash', node })),
         { do: 'lookup', from: 4, key: 30 },
       ]),
     )
@@ -136,8 +136,8 @@ describe('periodic maintenance', () => {
         chordScenario(
           [
             { do: 'join', node: 50, via: 15 },
-            { do: 'fail', node: 20, at_ms: 500 },
-            { do: 'fail', node: 44, at_ms: 900 },
+            { do: 'crash', node: 20, at_ms: 500 },
+            { do: 'crash', node: 44, at_ms: 900 },
           ],
           { config: { successors: 3, variant, routing: 'finger', maintenance }, until_ms: 8000 },
         ),
@@ -171,7 +171,7 @@ test('without timeouts (slide 13), a lookup sent to a dead node is lost, and the
     const recording = recordedChord(
       chordScenario(
         [
-          { do: 'fail', node: 20 },
+          { do: 'crash', node: 20 },
           { do: 'lookup', from: 80, key: 42 },
         ],
         { config: { bits: 7, nodes: [20, 32, 45, 80, 96, 112], routing: 'finger', successors } },
@@ -193,7 +193,7 @@ test('a node that replies for a dead owner is described as a replica holder unti
   const recording = recordedChord(
     withLists(
       [
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'get', from: 4, key: 14 },
         { do: 'checkPredecessor', node: 20 },
         { do: 'stabilize', node: 8 },
@@ -226,7 +226,7 @@ describe('joining as in the simulator of Stoica et al. 2003', () => {
 
   test('the join fails with a milestone if the successor is dead, and can be retried', () => {
     const actions = [
-      { do: 'fail', node: 58 },
+      { do: 'crash', node: 58 },
       { do: 'join', node: 50, via: 15, mark: 'first' },
     ]
     const recording = recordedChord(chordScenario(actions, { config }))

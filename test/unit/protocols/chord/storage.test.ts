@@ -30,7 +30,7 @@ describe('C6 (CS162 slide 31): tuples are replicated on successor nodes', () => 
 describe('C7 (CS162 slide 32): node 15 fails', () => {
   test('without reconfiguration, two replicas remain and lookups reach them', () => {
     const result = replicated([
-      { do: 'fail', node: 15 },
+      { do: 'crash', node: 15 },
       ...[4, 8, 44, 58].map((from) => ({ do: 'get', from, key: 14 })),
     ])
     expect(holders(result)).toEqual([20, 32])
@@ -40,7 +40,7 @@ describe('C7 (CS162 slide 32): node 15 fails', () => {
   test.each(['lecture', 'paper', 'corrected'])('maintenance adds a new replica on node 35 (%s)', (variant) => {
     const result = replicated(
       [
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'maintain', rounds: 3 },
       ],
       { variant },
@@ -51,8 +51,8 @@ describe('C7 (CS162 slide 32): node 15 fails', () => {
 
   test('if two of the three replicas crash at once, the last replica answers', () => {
     const result = replicated([
-      { do: 'fail', node: 15 },
-      { do: 'fail', node: 20 },
+      { do: 'crash', node: 15 },
+      { do: 'crash', node: 20 },
       { do: 'get', from: 4, key: 14 },
       { do: 'maintain', rounds: 4 },
     ])
@@ -82,7 +82,7 @@ describe('keys change their owner', () => {
   test('without replication, a crash loses the key and a get returns NIL', () => {
     const { operations } = replicated(
       [
-        { do: 'fail', node: 15 },
+        { do: 'crash', node: 15 },
         { do: 'get', from: 4, key: 14 },
       ],
       { replicas: 1 },

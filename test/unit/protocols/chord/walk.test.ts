@@ -35,7 +35,7 @@ describe("computing lookup paths directly with the protocol's routing function",
   test('with half of the nodes down, the computed lookups have the same owners and hop counts as in the simulation', () => {
     const nodes = [1, 8, 14, 21, 32, 38, 42, 48, 51, 56]
     const config = { nodes, routing: 'finger', successors: 4 }
-    const fails = [8, 14, 32, 48, 56].map((node) => ({ do: 'fail', node }))
+    const fails = [8, 14, 32, 48, 56].map((node) => ({ do: 'crash', node }))
     const { ring, settings } = worldOf(fails, config)
     const lookups = [1, 21, 38, 42, 51].flatMap((from) => nodes.map((key) => ({ do: 'lookup', from, key })))
     const { operations } = chordResult(chordScenario([...fails, ...lookups], { config }))
@@ -75,7 +75,7 @@ describe('lookup statistics', () => {
   })
 
   test('C5 (CS162 slide 30): after crashes, most lookups fail without successor lists, and all succeed with them', () => {
-    const fails = [15, 32, 44].map((node) => ({ do: 'fail', node }))
+    const fails = [15, 32, 44].map((node) => ({ do: 'crash', node }))
     const alone = worldOf(fails, { successors: 1 })
     expect(measureChordLookups(alone.world, alone.settings)?.found).toBeLessThan(0.5)
     const lists = worldOf(fails, { successors: 3 })
@@ -83,7 +83,7 @@ describe('lookup statistics', () => {
   })
 
   test('recursive and iterative lookups skip dead nodes and reach the same owner', () => {
-    const fails = [20, 32].map((node) => ({ do: 'fail', node }))
+    const fails = [20, 32].map((node) => ({ do: 'crash', node }))
     for (const mode of ['recursive', 'iterative']) {
       const { ring, settings } = worldOf(fails, { successors: 3, mode, variant: 'paper', routing: 'finger' })
       expect(simulateDhtLookup(ring, 4, 40, createChordRouter(settings))).toEqual({ owner: 44, hops: 3 })

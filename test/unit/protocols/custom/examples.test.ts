@@ -1,9 +1,9 @@
 import { spawnSync } from 'node:child_process'
 import { readFileSync } from 'node:fs'
 import { describe, expect, inject, test } from 'vitest'
-import { EXAMPLE_SOURCES, readExampleSource } from '../../../../scripts/example-protocols/sources.ts'
 import { stableNamesOfSteps } from '../../../../src/engine/run/stableNamesOfSteps.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
+import { EXAMPLE_SOURCES, readExampleSource } from '../../../../src/protocols/custom/examples.ts'
 import { publicScenario, publicScenarioNames, publicText, read, recorded } from '../../../support/scenarios.ts'
 
 /** The "Break it" exercises: the violated invariant, and the options that the search needs. */

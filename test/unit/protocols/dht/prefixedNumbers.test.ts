@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { scenarioJsonSchema } from '../../../../src/cli/jsonSchema.ts'
 import { run } from '../../../../src/index.ts'
+import { scenarioJsonSchema } from '../../../../src/loading/jsonSchema.ts'
 import { parseIdOrHashName, validateIdOrName } from '../../../../src/page-models/overlays/compare/urlState.ts'
 import { withIdentifierBits } from '../../../../src/protocols/dht/hashedNames.ts'
 import { hashNameToId } from '../../../../src/protocols/dht/nameHashing.ts'

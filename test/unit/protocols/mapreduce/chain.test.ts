@@ -51,7 +51,8 @@ describe('a chain of jobs', () => {
     const ranks = outputPairs(result).map(([page, value]) => `${page} ${JSON.parse(value)[0].toFixed(6)}`)
     expect(ranks).toEqual(['p 0.259740', 'q 0.169427', 'r 0.351823', 's 0.219010'])
     expect([result.status, result.violations, result.stuck]).toEqual(['done', [], []])
-    expect(result.properties).toMatchObject({ OutputIsDirectCount: 'holds', CountsAddUp: 'holds' })
+    // No output value is a number, so there is no total to check.
+    expect(result.properties).toMatchObject({ OutputIsDirectCount: 'holds', CountsAddUp: 'undecided' })
   })
 
   test('ten rounds run without a timeout, and each round reads the bytes that the previous round wrote', SLOW, () => {
@@ -225,7 +226,7 @@ describe('the limits of a chain', () => {
       repeat: 30,
     }
     const scenario = job({ job: grow, input: { text: 'k\tx\n' } })
-    expect(mapReduceUserCodeRunner.precompute(scenario).outcomes.size).toBeGreaterThan(0)
+    expect(mapReduceUserCodeRunner.precompute(scenario).size).toBeGreaterThan(0)
     expect(failureOf(scenario)).toMatchObject({ job: 7, cause: { kind: 'chainLimit', unit: 'bytes', limit: 266_666 } })
     expect(resultOf(scenario).why).toMatchInlineSnapshot(
       `"in job 7 of 30, the input is too large to simulate. Each job of this chain may have at most 266666 input bytes, but this job has 1000003"`,

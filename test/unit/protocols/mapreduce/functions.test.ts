@@ -100,7 +100,7 @@ describe('custom map and reduce functions', () => {
   const stopped = (line, limit) => ({ kind: 'functionStopped', line, limit })
   // These messages are part of a run's hash, so they must never be reworded.
   const threw = (line, message) => ({ kind: 'functionThrew', line, message })
-  const NO_BIGINT = 'a function of a job has numbers, whose arithmetic takes no time'
+  const NO_BIGINT = 'use ordinary numbers, because arithmetic on a BigInt can take unlimited time'
 
   function expectMapFailure(map, cause) {
     const scenario = job({ job: { map, reduce: sum } })
@@ -119,13 +119,19 @@ describe('custom map and reduce functions', () => {
 
   test.each([
     ['() => {\n  while (true) {}\n}', stopped(1, 'steps')],
-    ['() => {\n\n  fetch("/")\n}', threw(3, 'fetch is not there: a function of a job has no network and no files')],
-    ['() => [["a", // 1n\n "2n" + 3n ** 330000n]]', threw(2, `3n is not there: ${NO_BIGINT}`)],
-    ['() => [["a", String(BigInt(2))]]', threw(1, `BigInt is not there: ${NO_BIGINT}`)],
-    ['() => [["a", Date.now()]]', threw(1, 'Date is not there: a function of a job has no clock')],
-    ['() => [["a", Math.random()]]', threw(1, 'random is not there: a task that runs again must give the same result')],
+    [
+      '() => {\n\n  fetch("/")\n}',
+      threw(3, 'fetch is not available: a job’s functions cannot use the network or files'),
+    ],
+    ['() => [["a", // 1n\n "2n" + 3n ** 330000n]]', threw(2, `3n is not available: ${NO_BIGINT}`)],
+    ['() => [["a", String(BigInt(2))]]', threw(1, `BigInt is not available: ${NO_BIGINT}`)],
+    ['() => [["a", Date.now()]]', threw(1, 'Date is not available: a job’s functions cannot read the time')],
+    [
+      '() => [["a", Math.random()]]',
+      threw(1, 'random is not available: a task that runs again must give the same result'),
+    ],
     ['() => {\n  return [1 2]\n}', threw(2, "expecting ']'")],
-    ['() => 5', threw(null, 'it returns a list of pairs, [[key, value], …], not 5')],
+    ['() => 5', threw(null, 'the result must be a list of pairs, [[key, value], …], but it is 5')],
     ['function map() {\n  return map()\n}', stopped(2, 'stack')],
   ])('%j is stopped, and the step says why', expectMapFailure)
 

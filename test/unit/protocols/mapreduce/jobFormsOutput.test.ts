@@ -30,7 +30,8 @@ describe('the output invariants of a job that emits any rows', () => {
   })
 
   test('do not claim a correct total if no value is a number', () => {
-    expect(verdictsOf(run('a b\n', { reduce: "(key) => emit(key, 'x')" }))).toEqual(['undecided', 'holds'])
+    for (const reduce of ["(key) => emit(key, 'x')", "() => 'x'"])
+      expect(verdictsOf(run('a b\n', { map: '(file, line) => [[line, 1]]', reduce }))).toEqual(['undecided', 'holds'])
   })
 
   test('notice equal keys at different reducers, and do not blame the combiner', () => {

@@ -1,13 +1,11 @@
 import { spawnSync } from 'node:child_process'
 import { beforeAll, describe, expect, inject, test } from 'vitest'
+import { simulate } from '../../../../src/engine/run/simulation.ts'
+import { run } from '../../../../src/index.ts'
+import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { COURSE_ASSIGNMENT_JOBS } from '../../../../src/protocols/mapreduce/user-functions/courseJobs.ts'
 import { EXAMPLE_JOBS, exampleJobFunctions } from '../../../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
-import {
-  cachedEffectOfParsingTextValues,
-  mapReduceUserCodeRunner,
-} from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
-import { computeEffectOfParsingTextValues } from '../../../../src/protocols/mapreduce/user-functions/textValues.ts'
 import { runPipe, simulatedOutput } from '../../../support/exportedJob.ts'
 import { requirePosix } from '../../../support/platform.ts'
 import { job, jobDocument } from './support.ts'
@@ -18,13 +16,8 @@ const input = { text: 'a 9\na 10\nb 007' }
 const map = "(file, line) => [line.split(' ')]"
 const sum = '(key, values) => values.reduce((a, b) => a + b, 0)'
 
-function differenceOf(config) {
-  const scenario = job({ input, ...config })
-  simulatedOutput(scenario)
-  return computeEffectOfParsingTextValues(scenario)
-}
+const warningsOf = (config) => simulate(getLoadedProtocol('mapreduce'), job({ input, ...config })).warnings
 
-// The converted outputs are those of release c050a76.
 describe.each([
   ['a sum', { map, reduce: sum }, 'a\t0109\nb\t0007\n', 'a\t19\nb\t0007\n'],
   [
@@ -54,11 +47,9 @@ describe.each([
 ])('text values in %s', (_, functions, asText, converted) => {
   const configWith = (fields = {}) => ({ input, job: { ...functions, ...fields }, combiner: 'combine' in functions })
 
-  test('stay text, with a warning unless the job has chosen a rule', () => {
+  test('stay text by default', () => {
     expect(simulatedOutput(job(configWith()))).toBe(asText)
     expect(simulatedOutput(job(configWith({ parseTextValues: false })))).toBe(asText)
-    expect(differenceOf(configWith())).toMatchSnapshot()
-    for (const parseTextValues of [true, false]) expect(differenceOf(configWith({ parseTextValues }))).toBeUndefined()
   })
 
   test('are converted with parseTextValues, also in the exported job', { tags: ['slow'] }, (context) => {
@@ -68,34 +59,53 @@ describe.each([
   })
 })
 
-test.each([
-  ['the output is the same', '(key, values) => values.reduce((a, b) => a + Number(b), 0)'],
-  ['the job would fail with the conversion', '(key, values) => values[0].padStart(5)'],
-])('there is no warning if %s', (_, reduce) => {
-  expect(differenceOf({ job: { map, reduce } })).toBeUndefined()
-})
+describe('the warning about text that looks like a number', () => {
+  const emitting = (value, fields = {}) => ({ job: { map: `() => [['k', ${value}]]`, reduce: sum, ...fields } })
+  const quoting = (text) => [{ code: 'numericText', text: expect.stringContaining(text) }]
 
-test('a later job of a chain gets the warning', () => {
-  const first = { map, reduce: '(key, values) => values.length' }
-  expect(differenceOf({ job: [first, { map: "(file, line) => [line.split('\\t')]", reduce: sum }] })).toContain('a 02')
-})
+  test.each(['"3"', '"-2.5"', '"007"', '"12.50"'])('appears if map emits %s', (value) => {
+    expect(warningsOf(emitting(value))).toEqual(quoting(value))
+  })
 
-test('no example of the editor gets the warning', { tags: ['slow'] }, () => {
-  const examples = EXAMPLE_JOBS.map((example) => ({ job: exampleJobFunctions(example, 'words') }))
-  for (const config of [...COURSE_ASSIGNMENT_JOBS.map(({ config }) => config), ...examples])
-    expect(differenceOf(config)).toBeUndefined()
-})
+  test.each(['3', '"3 m"', '""', '"NaN"', '"[1]"', '["3"]'])('does not appear if map emits %s', (value) => {
+    expect(warningsOf(emitting(value))).toEqual([])
+  })
 
-test('the page uses the comparison of the worker', () => {
-  const scenario = job({ input, job: { map, reduce: sum }, reducers: 7 })
-  const results = structuredClone(mapReduceUserCodeRunner.precompute(scenario))
-  expect(results.textValueDifference).toContain('a 19')
-  mapReduceUserCodeRunner.adopt(scenario, { ...results, textValueDifference: 'from the worker' })
-  expect(cachedEffectOfParsingTextValues(scenario)).toBe('from the worker')
+  test.each([true, false])('does not appear with parseTextValues: %s', (parseTextValues) => {
+    expect(warningsOf(emitting('"007"', { parseTextValues }))).toEqual([])
+  })
+
+  test('appears if the text makes reduce fail', () => {
+    expect(warningsOf(emitting('"5"', { reduce: '(key, [value]) => value.toFixed(1)' }))).toEqual(quoting('"5"'))
+  })
+
+  test('is not about keys or the results of reduce', () => {
+    expect(warningsOf({ job: { map: "() => [['3', 1]]", reduce: "() => '4'" } })).toEqual([])
+  })
+
+  test('depends on the input, and not on an earlier run of the same functions', () => {
+    expect(warningsOf({ job: { map, reduce: sum } })).toEqual(quoting('"9"'))
+    expect(warningsOf({ job: { map, reduce: sum }, input: { text: 'a b' } })).toEqual([])
+  })
+
+  test.each([1, 2, 3])('names job %i of a chain', (number) => {
+    const jobs = [1, 2, 3].map((i) => emitting(i === number ? '"7"' : '7').job)
+    expect(warningsOf({ job: jobs })).toEqual(quoting(`job ${number} `))
+  })
+
+  test('does not appear for an example of the editor', { tags: ['slow'] }, () => {
+    const examples = EXAMPLE_JOBS.map((example) => ({ job: exampleJobFunctions(example, 'words') }))
+    for (const config of [...COURSE_ASSIGNMENT_JOBS.map(({ config }) => config), ...examples])
+      expect(warningsOf(config)).toEqual([])
+  })
+
+  test('is in the result of the library', async () => {
+    expect((await run(jobDocument({ input, job: { map, reduce: sum } }))).warnings).toEqual(quoting('"9"'))
+  })
 })
 
 test.each(['run', 'trace'])('%s prints the warning and names the field', { tags: ['slow'] }, (verb) => {
   const file = JSON.stringify(jobDocument({ input, job: { map, reduce: sum } }))
   const { status, stderr } = spawnSync(process.execPath, [inject('cli'), verb, '-'], { input: file, encoding: 'utf8' })
-  expect([status, stderr]).toEqual([0, expect.stringMatching(/a 0109.*a 19.*parseTextValues/)])
+  expect([status, stderr]).toEqual([0, expect.stringMatching(/^Warning: .*"9".*parseTextValues/)])
 })

@@ -3,7 +3,7 @@ import { type MutationCase, modelCheck, scenarioOf, violatedInSearch } from './s
 const three = { bits: 6, nodes: [20, 44, 58], keys: { 10: 'a', 46: 'b' } }
 const withLists = { ...three, successors: 2 }
 const join = { do: 'join', node: 50, via: 58 }
-const fail = { do: 'fail', node: 44 }
+const fail = { do: 'crash', node: 44 }
 const maintenance = ['stabilize', 'checkPredecessor'].map((verb) => ({ do: verb, node: 'all' }))
 
 /** Operations run one after another, and any node may stabilize at any time. */

@@ -1,9 +1,9 @@
 import { expect } from 'vitest'
 import { formatErrorLines, type ValidationError } from '../../../../src/engine/scenario/createExpectedGotError.ts'
-import { parseScenario } from '../../../../src/engine/scenario/parseScenario.ts'
 import { validateCliParameters } from '../../../../src/experiments/parameterValues.ts'
 import { loadExperiment } from '../../../../src/experiments/registry.ts'
 import { scenarioFormats } from '../../../../src/narration/registry.ts'
+import { parseScenario } from '../../../support/parseScenario.ts'
 
 export function scenarioErrors(document: unknown): readonly ValidationError[] {
   const result = parseScenario(JSON.stringify(document), scenarioFormats)

@@ -71,6 +71,16 @@ test('dropped .gz files are decompressed, up to the limit on input', async () =>
   expect(run(program.text, [...others]).output).toBe("Out[1]: ['red']\n")
 })
 
+test('a program reads the bytes of a Latin-1 file, and textFile warns of them', async () => {
+  const source = `print(open("items.txt", encoding="ISO-8859-1").read())\nprint(sc.textFile("items.txt").first())`
+  const { program, others } = await readProgramFiles([
+    new File([source], 'a.py'),
+    new File([Buffer.from('é', 'latin1')], 'items.txt'),
+  ])
+  expect(run(program.text, [...others])).toMatchObject({ output: 'é\n\uFFFD\n', warnings: [{ code: 'inputEncoding' }] })
+  expect(run('sc.wholeTextFiles("items.txt").count()', [...others]).warnings).toMatchObject([{ code: 'inputEncoding' }])
+})
+
 test('the recording has the files that a program wrote, even if it never closed them', () => {
   const program = `out = open('report.txt', 'w')
 out.write('share of elm: %.2f' % (sc.parallelize(['elm', 'oak', 'elm']).countByValue()['elm'] / 3))

@@ -4,9 +4,9 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { Dialog } from '../../../dialogs/Dialog.tsx'
 import { PREPARED_LECTURES } from '../../lectureTitles.ts'
 import { chooseLectureFile } from '../draftCommands.ts'
-import { formatTitleOrUntitled, listLectureDrafts } from '../draftList.ts'
+import { formatTitleOrUntitled, listLectureDrafts, useLectureDraftsRevision } from '../draftList.ts'
 import { deleteStoredDraft } from '../draftStorage.ts'
-import { useLectureEditor } from '../editorStore.ts'
+import { closeDraftIfOpen } from '../editorStore.ts'
 import { editBuiltInLecture, editEmptyLecture, reopenDraftInEditor } from '../openDraft.ts'
 import styles from './EditorDialogs.module.css'
 
@@ -33,9 +33,9 @@ export function NewLectureDraftButtons({ onStart }: { onStart?(): void }) {
 }
 
 /** Lists the drafts in this browser. Deleting a draft needs a second click, because Undo cannot restore it. */
-export function DraftsDialog({ onClose }: { onClose(): void }) {
-  const openId = useLectureEditor((editor) => editor.draftId)
-  const [drafts, setDrafts] = useState(listLectureDrafts)
+export function DraftsDialog({ openId, onClose }: { openId?: string; onClose(): void }) {
+  useLectureDraftsRevision()
+  const drafts = listLectureDrafts()
   const [idToDelete, setIdToDelete] = useState<string>()
   const list = useRef<HTMLUListElement>(null)
   const open = (id: string) => {
@@ -44,8 +44,8 @@ export function DraftsDialog({ onClose }: { onClose(): void }) {
   }
   const remove = (id: string) => {
     if (id !== idToDelete) return setIdToDelete(id)
+    closeDraftIfOpen(id)
     deleteStoredDraft(id)
-    setDrafts(listLectureDrafts())
     list.current?.focus()
   }
   return (

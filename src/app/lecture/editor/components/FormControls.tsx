@@ -4,7 +4,7 @@ import { flushSync } from 'react-dom'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { moveDraftItemUpOrDown, removeDraftItemWithUndo } from '../editorActions.ts'
-import { useLectureEditor } from '../editorStore.ts'
+import { finishTyping, useLectureEditor } from '../editorStore.ts'
 import { findAdjacentDropTarget } from '../model/draftEdits.ts'
 import type { DraftItemId } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
@@ -34,6 +34,7 @@ export function LectureEditorTextField({ label, hint, value = '', maxLength, row
     value: items.join('\n'),
     'aria-invalid': tooLong !== undefined,
     onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => onType(target.value, id),
+    onBlur: finishTyping,
     className: styles.input,
     'aria-describedby': typeof hint === 'string' ? `${id}-hint` : undefined,
   }

@@ -1,11 +1,12 @@
 import { Highlighter } from 'lucide-react'
 import { useId, useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
+import { isQuestionKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { splitBoldPhrases } from '../../../../narration/story/formulaMarkup.ts'
+import { findSubjectsOfHeadline } from '../../../../narration/story/subjectsOfHeadline.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { TextTooLongWarning } from '../../../../ui/controls/TextTooLongWarning.tsx'
 import { useHasFormulas } from '../../../../ui/formula/TextWithFormulas.tsx'
-import { findSubjectsOfHeadline } from '../../../../upgrade/subjectsOfHeadline.ts'
 import { editKeyStep } from '../editorStore.ts'
 import { MAX_HEADLINE_LENGTH, rewordKeyStep, toggleHeadlineHighlight } from '../model/headlineMarkup.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
@@ -54,7 +55,7 @@ export function HeadlineField({ keyStep, lab = '' }: { keyStep: DraftKeyStep; la
           ref={input}
           id={id}
           data-headline
-          placeholder={keyStep.choices && 'Your question'}
+          placeholder={isQuestionKind(keyStep.kind) ? 'Your question' : undefined}
           aria-describedby={`${id}-hint`}
           value={claim}
           aria-invalid={claim.length > MAX_HEADLINE_LENGTH}

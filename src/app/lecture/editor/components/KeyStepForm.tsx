@@ -1,4 +1,6 @@
 import { Fragment } from 'react'
+import { hasFigure, type StopFields } from '../../../../engine/lecture/lecture.ts'
+import { isItemKind, isQuestionKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from '../../../../ui/stage/figureViews.tsx'
@@ -8,6 +10,7 @@ import { editDraft, editKeyStep } from '../editorStore.ts'
 import { updateDraftStop } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH } from '../model/headlineMarkup.ts'
 import type { DraftKeyStep, DraftLectureStop, DraftSection } from '../model/lectureDraft.ts'
+import { hasEditableScreens } from '../model/newScreens.ts'
 import type { LectureStopAnalysisState } from '../useLectureStopAnalysis.ts'
 import styles from './EditorForm.module.css'
 import {
@@ -35,10 +38,10 @@ interface Props extends LectureStopAnalysisState {
 }
 
 export function KeyStepForm({ section, stop, keyStep, problems, analysis, error }: Props) {
-  const { id, show, in_flight, choices, task } = keyStep
-  const editStop = (fields: Partial<DraftLectureStop>, typedField: string) =>
+  const { id, kind, show, in_flight } = keyStep
+  const editStop = (fields: Partial<StopFields>, typedField: string) =>
     editDraft((draft) => updateDraftStop(draft, stop.id, fields), { typedField })
-  const hasFigure = !stop.text && !stop.practice
+
   const switches = stop.scenario ? [PSEUDOCODE_SWITCH, ...(analysis?.toggles ?? []), TABLE_VIEW_TOGGLE] : []
   return (
     <>
@@ -58,24 +61,22 @@ export function KeyStepForm({ section, stop, keyStep, problems, analysis, error 
           maxLength={LECTURE_LIMITS.title}
           onType={(title, field) => editStop({ title }, field)}
         />
-        {problems && (choices || task || stop.practice) && (
-          <AssignmentItemFields keyStep={keyStep} isProblem={stop.practice !== undefined} problems={problems} />
+        {problems && isItemKind(kind, true) && <AssignmentItemFields keyStep={keyStep} problems={problems} />}
+        {hasEditableScreens(stop) && (
+          <KeyStepKindControl section={section} keyStep={keyStep} hasFigure={hasFigure(stop)} />
         )}
-        {!stop.practice && <KeyStepKindControl section={section} keyStep={keyStep} hasFigure={hasFigure} />}
         <HeadlineField keyStep={keyStep} lab={analysis?.lab} />
-        {choices && <QuestionChoiceFields id={id} choices={choices} />}
-        {task && <TaskFields keyStep={keyStep} task={task} analysis={analysis} />}
-        {stop.practice && <PracticeProblemFields stop={stop} keyStep={keyStep} />}
-        {!stop.practice &&
-          (choices || hasFigure ? (
+        <FieldsOfKind stop={stop} keyStep={keyStep} analysis={analysis} />
+        {hasEditableScreens(stop) &&
+          (isQuestionKind(kind) || hasFigure(stop) ? (
             <details className={styles.group}>
-              <summary>Text, code or image {hasFigure ? 'beside the figure' : 'for the question'}</summary>
+              <summary>Text, code or image {hasFigure(stop) ? 'beside the figure' : 'for the question'}</summary>
               <TextBodyFields keyStep={keyStep} />
             </details>
           ) : (
             <TextBodyFields keyStep={keyStep} />
           ))}
-        {(keyStep.question !== undefined || !(choices || task || problems)) && (
+        {(keyStep.question !== undefined || !(isItemKind(kind, false) || problems)) && (
           <LectureEditorTextField
             label="Question for the class"
             rows={2}
@@ -92,7 +93,7 @@ export function KeyStepForm({ section, stop, keyStep, problems, analysis, error 
           maxLength={SCENARIO_LIMITS.text}
           onType={(text, field) => editKeyStep(id, { notes: text || undefined }, field)}
         />
-        {hasFigure && <KeyStepAssertionList keyStep={keyStep} analysis={analysis} error={error} />}
+        {hasFigure(stop) && <KeyStepAssertionList keyStep={keyStep} analysis={analysis} error={error} />}
         {switches.length > 0 && (
           <LectureEditorFieldGroup title="Show on this screen">
             {switches.map(({ name, label, on }) => {
@@ -130,4 +131,18 @@ export function KeyStepForm({ section, stop, keyStep, problems, analysis, error 
       </details>
     </>
   )
+}
+
+function FieldsOfKind({ stop, keyStep, analysis }: Pick<Props, 'stop' | 'keyStep' | 'analysis'>) {
+  switch (keyStep.kind) {
+    case 'plain':
+    case 'answer':
+      return null
+    case 'question':
+      return <QuestionChoiceFields id={keyStep.id} choices={keyStep.choices} />
+    case 'task':
+      return <TaskFields keyStep={keyStep} task={keyStep.task} analysis={analysis} />
+    case 'problem':
+      return <PracticeProblemFields stop={stop} keyStep={keyStep} />
+  }
 }

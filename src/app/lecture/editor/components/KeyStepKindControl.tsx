@@ -1,15 +1,34 @@
-import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
+import type { ScreenKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { showDraftNotice } from '../draftNotice.ts'
-import { editKeyStep, undoDraftEdit } from '../editorStore.ts'
+import { editDraft, undoDraftEdit } from '../editorStore.ts'
+import { changeKindOfDraftKeyStep, type FieldsOfScreenKind } from '../model/draftEdits.ts'
 import { type DraftKeyStep, type DraftSection, followsQuestion } from '../model/lectureDraft.ts'
 import { NEW_QUESTION_CHOICES } from '../model/newScreens.ts'
 import styles from './EditorForm.module.css'
 
-const FIELDS_BY_KIND: Readonly<Record<string, Partial<LectureKeyStep>>> = {
-  Question: { choices: NEW_QUESTION_CHOICES },
-  Answer: { answer: true },
-  Task: { task: {} },
+/** The label of each kind that the user can choose, and the fields that a screen gets with it. */
+const KINDS = {
+  plain: { label: 'Plain', fields: { kind: 'plain' } },
+  question: { label: 'Question', fields: { kind: 'question', choices: NEW_QUESTION_CHOICES } },
+  answer: { label: 'Answer', fields: { kind: 'answer' } },
+  task: { label: 'Task', fields: { kind: 'task', task: {} } },
+} satisfies Record<Exclude<ScreenKind, 'problem'>, { label: string; fields: FieldsOfScreenKind }>
+
+type ChoosableKind = keyof typeof KINDS
+
+/** Names the user's work that a change of the kind removes. */
+function nameRemovedWork(keyStep: DraftKeyStep): string | undefined {
+  switch (keyStep.kind) {
+    case 'question':
+      return keyStep.choices.some(({ text }) => text) ? 'choices' : undefined
+    case 'task':
+      return keyStep.task.goals && 'task'
+    case 'plain':
+    case 'answer':
+    case 'problem':
+      return undefined
+  }
 }
 
 interface Props {
@@ -20,21 +39,25 @@ interface Props {
 
 /** Makes a key step a plain screen, a question, the answer to the question before it, or a task. */
 export function KeyStepKindControl({ section, keyStep, hasFigure }: Props) {
-  const { id, choices, answer, task } = keyStep
-  const current = choices ? 'Question' : answer ? 'Answer' : task ? 'Task' : 'Plain'
-  const kinds = ['Plain', 'Question', (answer || followsQuestion(section, id)) && 'Answer', hasFigure && 'Task']
+  const { id, kind: current } = keyStep
+  const isOffered: Record<ChoosableKind, boolean> = {
+    plain: true,
+    question: true,
+    answer: current === 'answer' || followsQuestion(section, id),
+    task: hasFigure,
+  }
+  const kinds = (Object.keys(KINDS) as ChoosableKind[]).filter((kind) => isOffered[kind])
   const change = (kind: string) => {
     if (kind === current) return
-    editKeyStep(id, { choices: undefined, answer: undefined, task: undefined, ...FIELDS_BY_KIND[kind] })
-    if (choices?.some(({ text }) => text) || task?.goals) {
-      showDraftNotice(`Removed the ${choices ? 'choices' : 'task'}`, [], { label: 'Undo', run: undoDraftEdit })
-    }
+    editDraft((draft) => changeKindOfDraftKeyStep(draft, id, KINDS[kind as ChoosableKind].fields))
+    const removed = nameRemovedWork(keyStep)
+    if (removed) showDraftNotice(`Removed the ${removed}`, [], { label: 'Undo', run: undoDraftEdit })
   }
   return (
     <div className={styles.kinds}>
       <SegmentedControl
         label="Kind of screen"
-        options={Object.fromEntries(kinds.flatMap((kind) => (kind ? [[kind, kind]] : [])))}
+        options={Object.fromEntries(kinds.map((kind) => [kind, KINDS[kind].label]))}
         value={current}
         onChange={change}
       />

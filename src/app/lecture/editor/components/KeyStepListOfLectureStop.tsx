@@ -1,5 +1,6 @@
 import { Plus, TriangleAlert } from 'lucide-react'
 import { flushSync } from 'react-dom'
+import { isQuestionKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PlainHeadline } from '../../../../ui/formula/PlainHeadline.tsx'
@@ -13,6 +14,7 @@ import {
   type DraftLectureStop,
   type DraftSection,
 } from '../model/lectureDraft.ts'
+import { hasEditableScreens } from '../model/newScreens.ts'
 import { DragHandle, getSelectRowButtonProps } from './DragHandle.tsx'
 import { MoveAndRemoveButtons } from './FormControls.tsx'
 import styles from './KeyStepListOfLectureStop.module.css'
@@ -26,10 +28,11 @@ interface Props {
 
 export function KeyStepListOfLectureStop({ section, stop, current, analysis }: Props) {
   const ids = idsOfItems(stop.beats)
+  const addsAnswer = isQuestionKind(current.kind)
   // The new screen shows the same figure, so that a question can be followed by its answer.
   const addScreen = () => {
     const { at, check, show } = current
-    const added = createDraftKeyStep({ at, claim: '', check, show, answer: current.choices && true })
+    const added = createDraftKeyStep({ at, claim: '', check, show, kind: addsAnswer ? 'answer' : 'plain' })
     const options = { select: added.id, announcement: 'Added a screen.' }
     flushSync(() => editDraft((draft) => insertDraftKeyStep(draft, added, current.id), options))
     document.querySelector<HTMLElement>('[data-headline]')?.focus()
@@ -38,10 +41,10 @@ export function KeyStepListOfLectureStop({ section, stop, current, analysis }: P
     <>
       <div className={styles.heading}>
         <h2>Key steps of this stop</h2>
-        {!stop.practice && (
+        {hasEditableScreens(stop) && (
           <Button weight="quiet" onClick={addScreen}>
             <Plus size={16} />
-            {current.choices ? 'Add an answer screen' : 'Add a screen'}
+            {addsAnswer ? 'Add an answer screen' : 'Add a screen'}
           </Button>
         )}
         <MoveAndRemoveButtons id={stop.id} noun="stop" showsNoun />

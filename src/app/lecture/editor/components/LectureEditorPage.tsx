@@ -1,5 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
+import { hasFigure } from '../../../../engine/lecture/lecture.ts'
 import { EXERCISE_PAGES } from '../../../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -62,12 +63,12 @@ function handleUndoKeys(event: KeyboardEvent): void {
 }
 
 function EditorColumns({ draft }: { draft: LectureDraft }) {
-  const { selected, isStored } = useLectureEditor()
+  const { draftId, selected, isStored } = useLectureEditor()
   const [showsDrafts, setShowsDrafts] = useState(false)
   const lecture = useMemo(() => truncateOverlongFields(draftToLecture(draft)).lecture, [draft])
   const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
   const { section, stop, keyStep } = location ?? {}
-  const analysisState = useLectureStopAnalysis(stop?.text || stop?.practice ? undefined : stop)
+  const analysisState = useLectureStopAnalysis(stop && hasFigure(stop) ? stop : undefined)
   const problems = useAssignmentProblems(lecture)
   const isEmpty = listDraftStops(draft).length === 0
   return (
@@ -132,7 +133,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
           </Button>
         </div>
       </section>
-      {showsDrafts && <DraftsDialog onClose={() => setShowsDrafts(false)} />}
+      {showsDrafts && <DraftsDialog openId={draftId} onClose={() => setShowsDrafts(false)} />}
     </HasFormulasContext>
   )
 }

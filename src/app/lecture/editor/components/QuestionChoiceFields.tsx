@@ -1,3 +1,4 @@
+import { findChosenChoice } from '../../../../assignments/choices.ts'
 import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { QuestionChoice } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -22,6 +23,9 @@ export function QuestionChoiceFields({ id, choices }: { id: DraftItemId; choices
     <LectureEditorFieldGroup title="Choices">
       {choices.map((choice, i) => {
         const name = `choice ${i + 1}`
+        const earlierTexts = (choice.earlier_texts ?? []).filter(
+          (text) => text !== choice.text && findChosenChoice({ choices }, text) === choice,
+        )
         const edit = (fields: Partial<QuestionChoice>, typedField: string) =>
           editKeyStep(id, { choices: choices.with(i, { ...choice, ...fields }) }, typedField)
         const controls = (
@@ -50,6 +54,12 @@ export function QuestionChoiceFields({ id, choices }: { id: DraftItemId; choices
               maxLength={LECTURE_SCREEN_LIMITS.choice}
               onType={(text, field) => edit({ text }, field)}
             />
+            {earlierTexts.length > 0 && (
+              <p className={styles.note}>
+                Earlier wordings that count as this choice: {earlierTexts.map((text) => `“${text}”`).join(', ')}. For
+                another meaning, add a new choice and remove this one.
+              </p>
+            )}
             <LectureEditorTextField
               label={`Why ${name} is ${choice.correct ? 'correct' : 'wrong'}`}
               rows={2}

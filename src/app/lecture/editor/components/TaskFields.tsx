@@ -1,6 +1,8 @@
 import { useState } from 'react'
 import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureTask, TaskGoal } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { readCheckedValue } from '../../../../engine/run/resultSnapshot.ts'
+import { comparisonOf } from '../../../../engine/scenario/comparisons.ts'
 import type { RunResultCheck } from '../../../../engine/scenario/scenario.ts'
 import { toCanonicalJson } from '../../../../engine/text/canonical.ts'
 import { indexItemsBy } from '../../../../engine/text/collections.ts'
@@ -8,13 +10,10 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
 import { startSolvingTask } from '../editorActions.ts'
 import { editKeyStep } from '../editorStore.ts'
-import {
-  describeRunResultCheck,
-  formatValueOfKeyStepCheck,
-  parseValueOfKeyStepCheck,
-} from '../model/describeRunResultCheck.ts'
+import { describeGoalCheck } from '../model/describeGoalCheck.ts'
+import { formatValueOfKeyStepCheck, parseValueOfKeyStepCheck } from '../model/describeRunResultCheck.ts'
 import type { DraftKeyStep } from '../model/lectureDraft.ts'
-import { listCheckableValues, readActualValueForCheck } from '../model/proposeKeyStepChecks.ts'
+import { listCheckableValues } from '../model/proposeKeyStepChecks.ts'
 import styles from './EditorForm.module.css'
 import { LectureEditorFieldGroup, LectureEditorTextField, RemovePartButton } from './FormControls.tsx'
 
@@ -34,7 +33,7 @@ export function TaskFields({ keyStep, task, analysis }: Props) {
   // An event belongs to one step, so it cannot be a goal.
   const candidates = [...keyStep.check, ...proposedChecks, ...values].filter(({ path }) => !path.startsWith('event.'))
   const offered = indexItemsBy(candidates, ({ path }) => path)
-  const describe = (check: RunResultCheck) => describeRunResultCheck(check, analysis?.invariantLabels)
+  const describe = (check: RunResultCheck) => describeGoalCheck(check, analysis?.invariantLabels)
   const edit = (fields: LectureTask, field?: string) => editKeyStep(keyStep.id, { task: { ...task, ...fields } }, field)
   const setGoals = (changed: readonly TaskGoal[], field?: string) =>
     edit({ goals: changed.length > 0 ? changed : undefined }, field)
@@ -62,10 +61,10 @@ export function TaskFields({ keyStep, task, analysis }: Props) {
               <RequiredValueField
                 key={j}
                 label={describe(check)}
-                value={check.equals}
-                sample={readActualValueForCheck(check, outcome ?? {}) ?? offered.get(check.path)?.equals}
-                onChange={(equals, field) => {
-                  const changed = { ...check, equals }
+                value={check[comparisonOf(check)]}
+                sample={check.includes ?? readCheckedValue(check, outcome) ?? offered.get(check.path)?.equals}
+                onChange={(value, field) => {
+                  const changed = withRequiredValue(check, value)
                   // The goal's sentence follows the value until the user rewrites it.
                   const says = goal.says === describe(check) ? describe(changed) : goal.says
                   setGoals(goals.with(i, { ...goal, says, check: goal.check.with(j, changed) }), field)
@@ -113,6 +112,13 @@ export function TaskFields({ keyStep, task, analysis }: Props) {
       />
     </>
   )
+}
+
+/** A bound must stay a number and a list of items a list, so any other typed value changes nothing. */
+function withRequiredValue(check: RunResultCheck, value: unknown): RunResultCheck {
+  const name = comparisonOf(check)
+  const fits = name === 'includes' ? Array.isArray(value) : typeof value === 'number'
+  return fits || name === 'equals' ? { ...check, [name]: value } : check
 }
 
 interface GoalPickerProps {

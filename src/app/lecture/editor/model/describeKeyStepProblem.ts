@@ -8,19 +8,28 @@ export function describeKeyStepProblem(
   keyStep: DraftKeyStep,
   analysis: LectureStopAnalysis | undefined,
 ): string | undefined {
-  const { id, at, claim, answer, body, choices, task } = keyStep
-  if (answer && !followsQuestion(section, id)) return 'No question before this answer'
+  const { id, kind, at, claim, body } = keyStep
+  if (kind === 'answer' && !followsQuestion(section, id)) return 'No question before this answer'
   if (claim === '') return 'No headline'
-  if (choices?.some(({ text }) => text === '')) return 'A choice is empty'
+
   if (body?.image?.alt === '') return 'No alt text'
-  if (analysis === undefined) return undefined
-  const result = analysis.keySteps.get(at)?.result
-  if (result === undefined) return 'Step not found'
-  if (!doAllResultChecksPass(keyStep, result)) return 'A check fails'
-  const goals = task && (task.goals ?? analysis.challengeGoals ?? [])
-  if (goals?.length === 0) return 'No goal'
-  // A goal that must hold at only one step can be met although it fails at the end. That case is not detected here.
-  return goals?.every((goal) => doAllResultChecksPass(goal, analysis.finalResult ?? result))
-    ? 'Solved from the start'
-    : undefined
+  const result = analysis?.keySteps.get(at)?.result
+  if (analysis && result === undefined) return 'Step not found'
+  if (result && !doAllResultChecksPass(keyStep, result)) return 'A check fails'
+  switch (kind) {
+    case 'question':
+      return keyStep.choices.some(({ text }) => text === '') ? 'A choice is empty' : undefined
+    case 'task': {
+      if (analysis === undefined || result === undefined) return undefined
+      const goals = keyStep.task.goals ?? analysis.challengeGoals ?? []
+      if (goals.length === 0) return 'No goal'
+      // A goal that must hold at only one step can be met although it fails at the end. That case is not detected here.
+      const isSolved = goals.every((goal) => doAllResultChecksPass(goal, analysis.finalResult ?? result))
+      return isSolved ? 'Solved from the start' : undefined
+    }
+    case 'plain':
+    case 'answer':
+    case 'problem':
+      return undefined
+  }
 }

@@ -1,5 +1,7 @@
+import { toScenarioKeyStep } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureSection, LectureStop } from '../../../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
+import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import {
   type DraftItemId,
   type DraftKeyStep,
@@ -48,7 +50,7 @@ export function updateDraftStop(
   id: DraftItemId,
   fields: Partial<Pick<LectureStop, 'title' | 'question' | 'slides' | 'optional' | 'extended' | 'practice'>>,
 ): LectureDraft {
-  return mapStops(draft, (stop) => (stop.id === id ? { ...stop, ...fields } : stop))
+  return mapStops(draft, (stop) => (stop.id === id ? ({ ...stop, ...fields } as DraftLectureStop) : stop))
 }
 
 export function setDraftSectionIncluded(draft: LectureDraft, id: DraftItemId, isIncluded: boolean): LectureDraft {
@@ -58,14 +60,30 @@ export function setDraftSectionIncluded(draft: LectureDraft, id: DraftItemId, is
   )
 }
 
-export function updateDraftKeyStep(
+type OmitFromEach<Union, Field extends PropertyKey> = Union extends unknown ? Omit<Union, Field> : never
+
+/** New values for fields that the key step's kind has. */
+export type KeyStepChange = Partial<OmitFromEach<LectureKeyStep, 'kind'>>
+
+/** A kind, with the fields that only this kind has. */
+export type FieldsOfScreenKind = OmitFromEach<LectureKeyStep, keyof ScenarioKeyStep | 'id' | 'body' | 'points'>
+
+const mapKeyStep = (draft: LectureDraft, id: DraftItemId, change: (keyStep: DraftKeyStep) => DraftKeyStep) =>
+  mapStops(draft, (stop) => ({ ...stop, beats: stop.beats.map((one) => (one.id === id ? change(one) : one)) }))
+
+export const updateDraftKeyStep = (draft: LectureDraft, id: DraftItemId, fields: KeyStepChange): LectureDraft =>
+  mapKeyStep(draft, id, (keyStep) => ({ ...keyStep, ...fields }) as DraftKeyStep)
+
+/** Replaces the fields of a key step's kind, and keeps the fields that all kinds share. */
+export const changeKindOfDraftKeyStep = (
   draft: LectureDraft,
   id: DraftItemId,
-  fields: Partial<LectureKeyStep>,
-): LectureDraft {
-  const update = (keyStep: DraftKeyStep) => (keyStep.id === id ? { ...keyStep, ...fields } : keyStep)
-  return mapStops(draft, (stop) => ({ ...stop, beats: stop.beats.map(update) }))
-}
+  fields: FieldsOfScreenKind,
+): LectureDraft =>
+  mapKeyStep(draft, id, (keyStep) => {
+    const { points, body, originalClaim } = keyStep
+    return { id, points, ...toScenarioKeyStep(keyStep), body, originalClaim, ...fields } as DraftKeyStep
+  })
 
 /** Inserts a section after the section that contains the item `after`, or else at the end. */
 export function insertDraftSection(draft: LectureDraft, section: DraftSection, after?: DraftItemId): LectureDraft {

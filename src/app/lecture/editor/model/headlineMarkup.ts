@@ -1,7 +1,7 @@
 import { type Sentence, sentenceToText } from '../../../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import { HEADLINE_HIGHLIGHT_MARKUP_REGEX, LETTER_OR_DIGIT_REGEX } from '../../../../narration/story/keyStepClaims.ts'
-import { findSubjectsOfHeadline } from '../../../../upgrade/subjectsOfHeadline.ts'
+import { findSubjectsOfHeadline } from '../../../../narration/story/subjectsOfHeadline.ts'
 
 /** The limit of the lecture format for a headline and for a question. */
 export const MAX_HEADLINE_LENGTH = 200
@@ -49,6 +49,6 @@ export function toggleHeadlineHighlight(headline: string, selectionStart: number
 export function rewordKeyStep(lab: string, { claim, subjects }: ScenarioKeyStep, newClaim: string) {
   const named = findSubjectsOfHeadline(lab, newClaim)
   if (newClaim === claim) return { claim, subjects }
-  // While the lab is unknown, the figure must guess the subjects, because the old subjects may be wrong.
+  // While the lab is unknown, the subjects are left out and guessed later, because the old subjects may be wrong.
   return { claim: newClaim, subjects: named && { ...(subjects ?? findSubjectsOfHeadline(lab, claim)), ...named } }
 }

@@ -11,22 +11,23 @@ import {
   type LectureWithOptionalIds,
   withLectureIds,
 } from '../../../../engine/lecture/lectureIds.ts'
-import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { isItemKind, type LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
+import { fillInSubjectsOfStop } from '../../../../loading/fillInSubjects.ts'
 import { isKeyStepAfterQuestion } from '../../../../loading/lectureKeyStepErrors.ts'
 
 /** The ID of a section, stop or key step. In the editor, every key step has an ID, but files keep it only for questions, tasks and an assignment's problems. */
 export type DraftItemId = string
 
-export interface DraftKeyStep extends LectureKeyStep {
+export type DraftKeyStep = LectureKeyStep & {
   readonly id: DraftItemId
+  /** Stays while the screen is not an item, in case the user makes it one again. */
+  readonly points?: number
   /** The headline that the Reset button restores. */
   readonly originalClaim: string
 }
 
-export interface DraftLectureStop extends LectureStop {
-  readonly beats: readonly DraftKeyStep[]
-}
+export type DraftLectureStop = LectureStop<DraftKeyStep>
 
 export interface DraftSection extends LectureSection {
   readonly stops: readonly DraftLectureStop[]
@@ -108,29 +109,40 @@ function withoutBlankLines(lines: readonly string[] | undefined): string[] | und
   return filled?.length === 0 ? undefined : filled
 }
 
+function withoutUnfinishedFields(keyStep: LectureKeyStep, mayBeAnswer: () => boolean): LectureKeyStep {
+  switch (keyStep.kind) {
+    case 'answer':
+      return mayBeAnswer() ? keyStep : { ...keyStep, kind: 'plain' }
+    case 'task': {
+      const { task } = keyStep
+      return task.hints?.length ? { ...keyStep, task: { ...task, hints: withoutBlankLines(task.hints) } } : keyStep
+    }
+    case 'plain':
+    case 'question':
+    case 'problem':
+      return keyStep
+  }
+}
+
 /**
  * Removes the fields that only the editor uses, and anything that is only allowed while editing. So the result is valid
  * even if an answer has been moved away from its question, and the draft remembers the answer until it is moved back.
  */
 export function draftToLecture(draft: LectureDraft): LectureDocument {
   const toSection = (section: DraftSection) => {
-    const toKeyStep = ({ id, originalClaim: _claim, ...keyStep }: DraftKeyStep, stop: LectureStop): LectureKeyStep => {
-      const { answer, body, choices, task } = keyStep
-      const isItem = choices || task || (stop.practice && draft.assignment)
-      return {
+    const toKeyStep = ({ id, originalClaim: _claim, ...keyStep }: DraftKeyStep): LectureKeyStep => {
+      const isAssignment = draft.assignment !== undefined
+      const isItem = isItemKind(keyStep.kind, isAssignment)
+      const finished = {
         ...(isItem && { id }),
-        ...keyStep,
+        // The kind keeps an assignment's answer out of the students' copy, wherever the screen is.
+        ...withoutUnfinishedFields(keyStep, () => isAssignment || followsQuestion(section, id)),
         ...(!isItem && keyStep.points !== undefined && { points: undefined }),
-        // The mark keeps an assignment's answer out of the students' copy, wherever the screen is.
-        ...(answer && !draft.assignment && !followsQuestion(section, id) && { answer: undefined }),
-        ...(body?.list && { body: { ...body, list: withoutBlankLines(body.list) } }),
-        ...(task?.hints?.length && { task: { ...task, hints: withoutBlankLines(task.hints) } }),
       }
+      if (!finished.body?.list) return finished
+      return { ...finished, body: { ...finished.body, list: withoutBlankLines(finished.body.list) } }
     }
-    const toStop = (stop: DraftLectureStop) => ({
-      ...stop,
-      beats: stop.beats.map((keyStep) => toKeyStep(keyStep, stop)),
-    })
+    const toStop = (stop: DraftLectureStop) => fillInSubjectsOfStop({ ...stop, beats: stop.beats.map(toKeyStep) })
     return { ...section, stops: section.stops.map(toStop) }
   }
   return { ...draft, sections: draft.sections.map(toSection) }

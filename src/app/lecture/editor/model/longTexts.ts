@@ -1,5 +1,6 @@
 import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureDocument } from '../../../../engine/lecture/lecture.ts'
+import type { ScreenKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { fieldsOf } from '../../../../engine/text/fields.ts'
@@ -20,11 +21,15 @@ type NestedLimits = number | { readonly [field: string]: NestedLimits }
 
 const { paragraph, listItem, code, choice, explanation, goal, how } = LECTURE_SCREEN_LIMITS
 
+const body = { paragraph, list: listItem, code, image: { alt: explanation } }
+
 /** The limits of the texts inside a key step's objects. The limit of a list applies to each of its items. */
-const NESTED_TEXT_LIMITS: NestedLimits = {
-  body: { paragraph, list: listItem, code, image: { alt: explanation } },
-  choices: { text: choice, explanation },
-  task: { goals: { says: goal }, how, hints: explanation, success: explanation },
+const NESTED_TEXT_LIMITS: Record<ScreenKind, NestedLimits> = {
+  plain: { body },
+  question: { body, choices: { text: choice, explanation } },
+  answer: { body },
+  task: { body, task: { goals: { says: goal }, how, hints: explanation, success: explanation } },
+  problem: {},
 }
 
 interface TextField {
@@ -66,7 +71,11 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
         ...mapFields(stop, limits.stop, `Section ${i + 1}, stop ${j + 1}`),
         beats: stop.beats.map((keyStep, k) => {
           const place = `Section ${i + 1}, stop ${j + 1}, key step ${k + 1}`
-          return mapNested(mapFields(keyStep, limits.keyStep, place), NESTED_TEXT_LIMITS, place) as typeof keyStep
+          return mapNested(
+            mapFields(keyStep, limits.keyStep, place),
+            NESTED_TEXT_LIMITS[keyStep.kind],
+            place,
+          ) as typeof keyStep
         }),
       })),
     })),

@@ -1,5 +1,6 @@
+import type { StopSource } from '../../../../engine/lecture/lecture.ts'
 import type { LectureStopWithOptionalId } from '../../../../engine/lecture/lectureIds.ts'
-import type { LectureKeyStep, QuestionChoice } from '../../../../engine/lecture/lectureKeyStep.ts'
+import type { QuestionChoice } from '../../../../engine/lecture/lectureKeyStep.ts'
 
 export const EMPTY_QUESTION_CHOICE: QuestionChoice = { text: '', explanation: '' }
 
@@ -10,18 +11,23 @@ export const NEW_QUESTION_CHOICES = [
   EMPTY_QUESTION_CHOICE,
 ]
 
-const EMPTY_TEXT_SCREEN: LectureKeyStep = { at: '', claim: '', check: [] }
+const EMPTY_TEXT_SCREEN = { kind: 'plain', at: '', claim: '', check: [] } as const
 
-export const NEW_TEXT_STOP: LectureStopWithOptionalId = { title: 'Text', text: true, beats: [EMPTY_TEXT_SCREEN] }
+export const NEW_TEXT_STOP: LectureStopWithOptionalId = { title: 'Text', kind: 'text', beats: [EMPTY_TEXT_SCREEN] }
 
 export const NEW_QUESTION_STOP: LectureStopWithOptionalId = {
   title: 'Question',
-  text: true,
-  beats: [{ ...EMPTY_TEXT_SCREEN, choices: NEW_QUESTION_CHOICES }],
+  kind: 'text',
+  beats: [{ ...EMPTY_TEXT_SCREEN, kind: 'question', choices: NEW_QUESTION_CHOICES }],
 }
 
 export const NEW_PRACTICE_STOP: LectureStopWithOptionalId = {
   title: 'Practice',
+  kind: 'practice',
   practice: 'chord-lookup',
-  beats: [{ ...EMPTY_TEXT_SCREEN, claim: 'Now solve a problem on your own.' }],
+  beats: [{ ...EMPTY_TEXT_SCREEN, kind: 'problem', claim: 'Now solve a problem on your own.' }],
 }
+
+/** Whether the user can add screens to a stop, choose their kinds, and give them a body. */
+export const hasEditableScreens = ({ kind }: StopSource): boolean =>
+  ({ run: true, page: true, text: true, practice: false })[kind]

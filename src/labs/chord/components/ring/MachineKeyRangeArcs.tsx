@@ -2,6 +2,7 @@ import { useMemo } from 'react'
 import type { World } from '../../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import { formatMachineLabel } from '../../../../page-models/chord/machineLabel.ts'
+import type { ChordScenario } from '../../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../../protocols/chord/virtualNodes.ts'
 import { getCategoryStyleForIndex, getSvgFillForCategory } from '../../../../scene/graphics/categoryStyle.ts'
@@ -11,7 +12,6 @@ import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { keyRangeBandSvgPath } from '../../../dht/ring/ringSizes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import { layOutMachineLabels } from '../../layout/virtualNodeMachines.ts'
-import type { ChordScenario } from '../../typedRun.ts'
 
 /** On a ring with more nodes than this, the machine letters are not drawn. */
 const MAX_LETTERED_NODES = 64

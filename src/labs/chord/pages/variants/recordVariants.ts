@@ -2,15 +2,14 @@ import { sort } from 'd3-array'
 import type { RecordingBranchPoint } from '../../../../engine/record/recorder.ts'
 import { Recorder } from '../../../../engine/record/recorder.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
-import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
+import type { ChordAction, ChordScenario } from '../../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
 import { formatStepNumber } from '../../../../scene/stepNumber.ts'
 import { groupStepsByScenarioAction } from '../../../../scene/timeline/runAlignment.ts'
 import { recordRunIncrementally } from '../../../../store/session/recordInSlices.ts'
 import { describeUserAction } from '../../../../ui/timeline/actionText.ts'
-import type { ChordScenario } from '../../typedRun.ts'
 import { type ChordRunWithStepGroups, mapUserActionToOtherRun } from './translateAction.ts'
 import { adaptScenarioToVariant, CHORD_VARIANTS } from './variants.ts'
 
@@ -118,7 +117,7 @@ export function recordChordVariantRuns(
 }
 
 /** Returns the user's actions in the order in which they happened. */
-function getUserActions({ actions }: ChordScenario): ScenarioAction[] {
+function getUserActions({ actions }: ChordScenario): ChordAction[] {
   return sort(
     actions.filter(({ at_step }) => at_step !== undefined),
     ({ at_step }) => at_step,

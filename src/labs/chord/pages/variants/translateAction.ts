@@ -1,9 +1,10 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../../engine/record/step.ts'
+import { isMessageAction } from '../../../../engine/run/commonActions.ts'
 import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
+import type { ChordScenario } from '../../../../protocols/chord/config.ts'
 import type { ChordMessage, ChordState } from '../../../../protocols/chord/messages.ts'
 import type { StepsGroupedByAction } from '../../../../scene/timeline/runAlignment.ts'
-import type { ChordScenario } from '../../typedRun.ts'
 import { chordMessageComparisonKey } from './messageSignature.ts'
 
 /**
@@ -30,17 +31,17 @@ export interface ChordRunWithStepGroups {
  *
  * @returns undefined if the other run sends no matching message.
  */
-export function mapUserActionToOtherRun(
-  action: ScenarioAction,
+export function mapUserActionToOtherRun<Action extends ScenarioAction>(
+  action: Action,
   from: ChordRunWithStepGroups,
   to: ChordRunWithStepGroups,
   earliest: number,
-): ScenarioAction | undefined {
+): Action | undefined {
   const fork = action.at_step ?? 0
-  if (action.message === undefined) {
+  if (!isMessageAction(action)) {
     return { ...action, at_step: Math.max(earliest, findCorrespondingStep(fork, from, to)) }
   }
-  const original = from.recording.message(action.message as number)
+  const original = from.recording.message(action.message)
   if (original === undefined) return undefined
   const part = partOfStep(original.sentStep, from.parts)
   const occurrence = findSimilarMessages(original, part, from).indexOf(original)

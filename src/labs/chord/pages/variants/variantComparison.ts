@@ -1,14 +1,15 @@
 import { isPropertyViolated, type Property } from '../../../../engine/checker/property.ts'
+import { findStepByEventHash } from '../../../../engine/run/eventHash.ts'
 import { propertySuiteOf } from '../../../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../../../narration/registry.ts'
+import type { ChordScenario } from '../../../../protocols/chord/config.ts'
 import type { InvariantStatus } from '../../../../scene/invariantStatus.ts'
 import { findPropertyStatusChanges, type PropertyStatusChange } from '../../../../scene/timeline/propertyHistory.ts'
 import { alignRunsOnSharedTimeline, type SharedTimelineOfRuns } from '../../../../scene/timeline/runAlignment.ts'
 import { findViolationRanges, type StepRangeWithViolation } from '../../../../scene/timeline/violationRanges.ts'
-import { findStepByEventHash } from '../../../../store/url/eventHash.ts'
 import { inapplicableChordInvariantNames } from '../../model/hiddenProperties.ts'
-import type { ChordFrame, ChordScenario } from '../../typedRun.ts'
+import type { ChordFrame } from '../../typedRun.ts'
 import type { ChordVariantRun } from './recordVariants.ts'
 
 /** The run of one variant, with the steps at which it violates its invariants. */

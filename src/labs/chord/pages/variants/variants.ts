@@ -1,5 +1,5 @@
+import type { ChordScenario } from '../../../../protocols/chord/config.ts'
 import type { ChordVariant } from '../../../../protocols/chord/settings.ts'
-import type { ChordScenario } from '../../typedRun.ts'
 
 /** The three versions of the protocol, in the order of the page's columns. */
 export const CHORD_VARIANTS = [

@@ -1,12 +1,11 @@
 import type { Recording } from '../../../../engine/record/recording.ts'
+import { readComparisonLinkPosition } from '../../../../loading/readLinkPosition.ts'
 import { loadProtocol } from '../../../../narration/registry.ts'
+import type { ChordScenario } from '../../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../../protocols/chord/messages.ts'
 import { loadBuiltInScenario } from '../../../../store/loading/builtInScenarios.ts'
 import type { ScenarioSource } from '../../../../store/session/openRun.ts'
-import { hashEventName } from '../../../../store/url/eventHash.ts'
 import { formatLink, parseLink } from '../../../../store/url/link.ts'
-import { eventNameForOldChordComparisonLink } from '../../../../upgrade/upgradeLink.ts'
-import type { ChordScenario } from '../../typedRun.ts'
 import { CHORD_VARIANTS_PAGE_SCENARIOS } from './presets.ts'
 
 const LAB = 'chord'
@@ -22,10 +21,7 @@ export type VariantScenarioLoadResult =
       readonly ok: true
       readonly chosen: VariantComparisonScenario
       readonly position: number
-      /**
-       * A hash that identifies the linked event. It is present only for links from an older version of Clusterscope,
-       * which numbered the positions differently.
-       */
+      /** The hash of the linked event. If it is set, it replaces `position`. */
       readonly event?: string
     }
   | { readonly ok: false; readonly title: string; readonly lines: readonly string[] }
@@ -43,16 +39,14 @@ export async function loadVariantScenarioFromUrl(rest: string): Promise<VariantS
   if (rest === '') return loadVariantComparisonScenario(CHORD_VARIANTS_PAGE_SCENARIOS[0].name, 0)
   const parsed = parseLink(`/${LAB}/${rest}`)
   if (!parsed.ok) return failure(parsed.problem.title, parsed.problem.lines)
-  const { scenario, cursor, usesV1Numbering } = parsed.link
+  const { scenario, cursor } = parsed.link
   if (scenario.kind === 'own') {
     const chosen = { scenario: scenario.scenario as ChordScenario, source: { builtIn: undefined } }
     return { ok: true, chosen, position: cursor }
   }
   const name = scenario.kind === 'builtIn' ? scenario.name : CHORD_VARIANTS_PAGE_SCENARIOS[0].name
   const opened = await loadVariantComparisonScenario(name, cursor)
-  if (!opened.ok || !usesV1Numbering || cursor === 0) return opened
-  const event = await eventNameForOldChordComparisonLink(name, cursor)
-  return { ...opened, event: event && hashEventName(event) }
+  return opened.ok ? { ...opened, ...(await readComparisonLinkPosition(parsed.link, name)) } : opened
 }
 
 /** Loads a built-in scenario for the page. */
@@ -69,8 +63,8 @@ export async function loadVariantComparisonScenario(
 }
 
 /**
- * Formats the page's URL state, or returns an empty string if the scenario is too large for a link. Older versions of
- * Clusterscope numbered the positions differently, so the suffix `/x` marks a link that uses the current numbering.
+ * Formats the page's URL state, or returns an empty string if the scenario is too large for a link. The suffix `/x`
+ * says that the link has today's format.
  */
 export function formatVariantsUrlState({ scenario, source }: VariantComparisonScenario, position: number): string {
   const path = formatLinkToChordStep(scenario, source, position)?.slice(`/${LAB}/`.length) ?? ''

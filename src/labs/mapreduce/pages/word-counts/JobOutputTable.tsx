@@ -1,11 +1,12 @@
 import { Download } from 'lucide-react'
 import { useMemo, useRef } from 'react'
+import { formatSpreadsheetCsv } from '../../../../engine/text/csv.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../../ui/dom/download.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
-import { filterOutputPairs, formatSpreadsheetCsv, sortOutputPairs } from './counting/wordTables.ts'
+import { filterOutputPairs, sortOutputPairs } from './counting/wordTables.ts'
 import type { ReducerOutputPair } from './inputUrl.ts'
 import own from './JobOutputTable.module.css'
 import { useSearchAndSortControls } from './useSearchAndSortControls.tsx'
@@ -32,7 +33,11 @@ export function JobOutputTable({ name, pairs }: { name: string; pairs: readonly 
           {controls}
           <Button
             onClick={() =>
-              downloadFile(`${name}-result.csv`, 'text/csv', formatSpreadsheetCsv(['reducer', 'key', 'value'], rows))
+              downloadFile(
+                `${name}-result.csv`,
+                'text/csv',
+                formatSpreadsheetCsv([['reducer', 'key', 'value'], ...rows]),
+              )
             }
           >
             <Download size={16} />

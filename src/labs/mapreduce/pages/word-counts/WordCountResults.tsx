@@ -2,6 +2,7 @@ import { maxIndex } from 'd3-array'
 import { Download } from 'lucide-react'
 import { type ReactNode, useMemo, useState } from 'react'
 import { encodeUtf8 } from '../../../../engine/input/utf8.ts'
+import { formatSpreadsheetCsv } from '../../../../engine/text/csv.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { sumOfField } from '../../../../protocols/collections.ts'
 import { reducerForKey } from '../../../../protocols/mapreduce/data/partitioners.ts'
@@ -9,13 +10,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { downloadFile } from '../../../../ui/dom/download.ts'
 import { LabPageFooter, LabPageFrame } from '../../../../ui/page/LabPageFrame.tsx'
-import {
-  filterRankedWords,
-  formatSpreadsheetCsv,
-  type RankedWord,
-  sortRankedWords,
-  type WordMatchingMode,
-} from './counting/wordTables.ts'
+import { filterRankedWords, type RankedWord, sortRankedWords, type WordMatchingMode } from './counting/wordTables.ts'
 import { useSearchAndSortControls } from './useSearchAndSortControls.tsx'
 import { type TextWithWordCounts, useWordSearch } from './useWordCounts.ts'
 import { WordCountList } from './WordCountList.tsx'
@@ -74,7 +69,7 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
     downloadFile(
       `${text.name.replace(/\.\w+$/, '')}-words.csv`,
       'text/csv',
-      formatSpreadsheetCsv(['word', 'count'], counts),
+      formatSpreadsheetCsv([['word', 'count'], ...counts]),
     )
   }
   return (
@@ -117,9 +112,7 @@ export function WordCountResults({ counted, mode, word, picker, onShow }: WordCo
       <section className={styles.main}>
         <div className={styles.about} data-aside>
           <p>
-            <b>{text.name}</b>, {formatWithSeparators(total)} words, {formatSize(text.source.size)}, read as{' '}
-            {text.encoding}
-            {text.note && <span> The file {text.note}.</span>}
+            <b>{text.name}</b>, {formatWithSeparators(total)} words, {formatSize(text.source.size)}
           </p>
           {picker}
         </div>

@@ -1,6 +1,8 @@
-import { looksLikeHistory } from '../../../../engine/linearizability/readHistory.ts'
-import { decodeTextFile, FILE_TYPE_SAMPLE_BYTES } from '../../../../engine/text/decode.ts'
+import { MAX_SCENARIO_CHARACTERS } from '../../../../engine/scenario/parse.ts'
+import { TEXT_SAMPLE_BYTES } from '../../../../loading/decodeText.ts'
+import { findFileKind } from '../../../../loading/fileKind.ts'
 import { MAPREDUCE_LIMITS } from '../../../../protocols/mapreduce/config.ts'
+import { readStartOfTextFile } from '../../../../store/loading/readTextFile.ts'
 import { urlSegmentForFile } from './inputUrl.ts'
 
 /**
@@ -10,15 +12,7 @@ import { urlSegmentForFile } from './inputUrl.ts'
  */
 export async function urlSegmentForDroppedFile(file: File, isHere: boolean): Promise<string | undefined> {
   if (/\.json$/i.test(file.name) || (!isHere && file.size <= MAPREDUCE_LIMITS.bytes)) return undefined
-  const read = await file
-    .slice(0, FILE_TYPE_SAMPLE_BYTES)
-    .arrayBuffer()
-    .catch(() => undefined)
-  // Reading fails if the user dropped a folder. Leave it to the default drop handler, which reports the error.
-  if (read === undefined) return undefined
-  const head = new Uint8Array(read)
-  const decoded = decodeTextFile(head.subarray(0, head.lastIndexOf(10) + 1 || head.length))
-  if (!decoded.ok) throw new Error(`${file.name} ${decoded.why}.`)
-  const isOther = /^\s*\{/.test(decoded.text) || looksLikeHistory(decoded.text)
-  return isOther ? undefined : urlSegmentForFile(file)
+  // A larger file is not a scenario, and its start shows whether it is a history.
+  const text = await readStartOfTextFile(file, file.size > MAX_SCENARIO_CHARACTERS ? TEXT_SAMPLE_BYTES : file.size)
+  return findFileKind(file, text) === 'text' ? urlSegmentForFile(file) : undefined
 }

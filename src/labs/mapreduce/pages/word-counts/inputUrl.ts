@@ -1,11 +1,11 @@
 import * as v from 'valibot'
 import type { FileTextsByName } from '../../../../engine/scenario/scenario.ts'
 import { fieldsOf } from '../../../../engine/text/fields.ts'
+import type { MapReduceScenario } from '../../../../protocols/mapreduce/config.ts'
 import { type MapReduceConfig, mapReduceConfigSchema } from '../../../../protocols/mapreduce/config.ts'
 import { getRunOfMainSession } from '../../../../store/session/session.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
 import { BUILT_IN_TEXTS } from '../../textScenario.ts'
-import type { MapReduceScenario } from '../../typedRun.ts'
 
 /** The job settings that decide which text is counted and which reducer sums each word. */
 export type WordCountJobConfig = Pick<
@@ -97,7 +97,7 @@ export function parseWordCountInput(segment: string): WordCountInput | JobOutput
   const builtIn = BUILT_IN_TEXTS.find(({ path }) => path === `texts/${segment || 'declaration'}.txt`)
   if (builtIn !== undefined)
     return { kind: 'job', name: builtIn.title, job: defaultWordCountJob({ file: builtIn.path }) }
-  const packed = /^(?:~|%7E)(.*)$/i.exec(segment)?.[1]
+  const packed = /^~(.*)$/.exec(segment)?.[1]
   if (packed === undefined) {
     return inMemoryInputs.get(segment) ?? 'The link does not contain the text itself. Open the text file again.'
   }

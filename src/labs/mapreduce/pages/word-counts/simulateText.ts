@@ -1,4 +1,5 @@
-import { decodeTextFile } from '../../../../engine/text/decode.ts'
+import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
+import { readStartOfTextFile } from '../../../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../../store/notices.ts'
 import { formatLink } from '../../../../store/url/link.ts'
 import { createScenarioFromText, truncateTextForJobFigure } from '../../textScenario.ts'
@@ -25,14 +26,9 @@ const HEAD_BYTES = 8192
 
 /** Opens a simulated word count job on the first lines of a file. */
 export async function simulateFirstLinesOfFile(file: File): Promise<void> {
-  const refuse = (why: string) =>
-    void showErrorNotice(`Cannot count the words in ${file.name}`, [why], NOTICE_UNTIL_PAGE_CHANGES)
   try {
-    const decoded = decodeTextFile(new Uint8Array(await file.slice(0, HEAD_BYTES).arrayBuffer()))
-    if (!decoded.ok) return refuse(`The file ${decoded.why}.`)
-    // The slice may end in the middle of a character.
-    openWordCountSimulation(`The beginning of ${file.name}`, decoded.text.replace(/\ufffd$/, ''), 'asTheyStand')
-  } catch {
-    refuse('The file cannot be read. It may have been moved or changed.')
+    openWordCountSimulation(`The beginning of ${file.name}`, await readStartOfTextFile(file, HEAD_BYTES), 'asTheyStand')
+  } catch (error) {
+    showErrorNotice(`Cannot count the words in ${file.name}`, [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES)
   }
 }

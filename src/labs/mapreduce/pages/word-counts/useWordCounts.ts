@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { NOT_UTF8_TEXT } from '../../../../loading/decodeText.ts'
 import { openTextForCounting, type TextPreparedForCounting } from './counting/openText.ts'
 import { WordCountWorkerPool } from './counting/WordCountWorkerPool.ts'
 import type { WordSearchResult } from './counting/wordSearch.ts'
@@ -25,17 +26,17 @@ export function useWordCounts(input: WordCountInput): WordCountProgress {
   useEffect(() => {
     let isWanted = true
     let workers: WordCountWorkerPool | undefined
-    const count = async (asWhole: boolean): Promise<void> => {
-      const text = await openTextForCounting(input, asWhole)
+    const count = async (): Promise<void> => {
+      const text = await openTextForCounting(input)
       if (!isWanted) return
       workers = new WordCountWorkerPool(text)
       const words = await workers.count((share) => isWanted && setCounting({ kind: 'working', share }))
       if (!isWanted) return
       if (words !== undefined) return setCounting({ kind: 'counted', text, words, workers })
       workers.end()
-      await count(true)
+      throw new Error(`${text.name} ${NOT_UTF8_TEXT}.`)
     }
-    count(false).catch((error: unknown) => isWanted && setCounting({ kind: 'failed', why: (error as Error).message }))
+    count().catch((error: unknown) => isWanted && setCounting({ kind: 'failed', why: (error as Error).message }))
     return () => {
       isWanted = false
       workers?.end()

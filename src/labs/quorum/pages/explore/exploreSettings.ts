@@ -67,5 +67,5 @@ export const quorumCalculatorUrlCodec = createUrlCodec(query.parse, (settings) =
   return `n=${n}&w=${w}&r=${r}${hasChangedDetails(settings) ? `&p=${p}&lost=${lost}&show=${figure}` : ''}`
 })
 
-/** Whether a URL query names a setting other than N, W and R. All links of earlier releases do. */
+/** Whether a URL query names a setting other than N, W and R. */
 export const namesDetailSetting = (urlState: string): boolean => /\b(?:p|lost|show)=/.test(urlState)

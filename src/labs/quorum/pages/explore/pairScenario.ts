@@ -1,6 +1,7 @@
 import { range } from 'd3-array'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
+import type { QuorumActionInput } from '../../../../protocols/quorum/config.ts'
 import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
 import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
 import { QUORUM_SLIDER_DEMO_KEY as KEY } from '../../sliders/worstCase.ts'
@@ -15,7 +16,7 @@ import {
  * Builds a scenario for one quorum pair. Every replica starts with v1. A put of v2 reaches exactly the write quorum,
  * because the other replicas refuse it. Then the `lost` members lose their disks, and a get reads from the read quorum.
  */
-export function scenarioForQuorumPair(n: number, pair: WriteAndReadQuorumPair): Scenario {
+export function scenarioForQuorumPair(n: number, pair: WriteAndReadQuorumPair): Scenario<unknown, QuorumActionInput> {
   const { write, read, lost } = pair
   const nodes = range(n).map(replicaIndexToName)
   const [w, r] = [write.length, read.length]
@@ -36,9 +37,11 @@ export function scenarioForQuorumPair(n: number, pair: WriteAndReadQuorumPair): 
     config: { nodes, n, w, r, placement: { [KEY]: nodes } },
     actions: [
       { do: 'put', client: 'writer', key: KEY, value: 'v1', mark: 'Write v1 to all' },
-      ...nodes.filter((_, i) => !write.includes(i)).map((node) => ({ do: 'refuse', node, count: 1 })),
+      ...nodes
+        .filter((_, i) => !write.includes(i))
+        .map((node): QuorumActionInput => ({ do: 'refuse', node, count: 1 })),
       { do: 'put', client: 'writer', key: KEY, value: 'v2', mark: `Write v2 to ${formatReplicaNamesByIndex(write)}` },
-      ...lost.map((i) => ({ do: 'wipe', node: replicaIndexToName(i) })),
+      ...lost.map((i): QuorumActionInput => ({ do: 'wipe', node: replicaIndexToName(i) })),
       {
         do: 'get',
         client: 'reader',

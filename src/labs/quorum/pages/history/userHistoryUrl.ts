@@ -1,4 +1,3 @@
-import { looksLikeHistory } from '../../../../engine/linearizability/readHistory.ts'
 import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { showInfoNotice } from '../../../../store/notices.ts'
 import { compressForUrl, decompressFromUrl } from '../../../../store/url/urlCompression.ts'
@@ -18,10 +17,8 @@ const MAX_LENGTH = { characters: 1_000_000, address: 30_000 } as const
 /** A history that is too large for a URL is kept here. The URL then contains only its key in this map. */
 const inMemoryHistories = new Map<string, UserSuppliedOperationHistory>()
 
-/** Returns the URL state for a text, or undefined if the text does not look like a history. */
-export async function encodeUrlStateIfTextIsHistory(name: string, text: string): Promise<string | undefined> {
-  return looksLikeHistory(text) ? encodeHistoryUrlState({ name, text, initial: '' }) : undefined
-}
+export const encodeUrlStateOfHistoryFile = async (name: string, text: string): Promise<string> =>
+  encodeHistoryUrlState({ name, text, initial: '' })
 
 /** Returns the URL state for a history: the compressed history, or the id of an in-memory entry if it is too large. */
 export function encodeHistoryUrlState(history: UserSuppliedOperationHistory): string {
@@ -42,10 +39,10 @@ export function encodeHistoryUrlState(history: UserSuppliedOperationHistory): st
  */
 export function decodeHistoryUrlState(rest: string): UserSuppliedOperationHistory | string | undefined {
   if (rest === '') return undefined
-  if (!/^(?:~|%7E)/i.test(rest)) {
+  if (!rest.startsWith('~')) {
     return inMemoryHistories.get(rest) ?? 'The history was too large to store in the link. Open its file again.'
   }
-  const unpacked = decompressFromUrl(rest.replace(/^(?:~|%7E)/i, ''), 4 * MAX_LENGTH.characters)
+  const unpacked = decompressFromUrl(rest.slice(1), 4 * MAX_LENGTH.characters)
   const { v, name, text, initial } = fieldsOf(unpacked.ok && unpacked.value)
   const isValid = v === 1 && [name, text, initial].every((item) => typeof item === 'string')
   return isValid

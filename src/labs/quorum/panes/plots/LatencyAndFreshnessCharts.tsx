@@ -1,6 +1,6 @@
 import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
+import type { QuorumScenario } from '../../../../protocols/quorum/config.ts'
 import { InteractiveChart } from '../../../../ui/chart/InteractiveChart.tsx'
-import type { QuorumScenario } from '../../typedRun.ts'
 import { buildReadFreshnessChart, buildReadLatencyChart } from './charts.ts'
 import { createStalenessExperimentLink, quorumMessageLatenciesOf } from './delays.ts'
 import styles from './LatencyAndFreshnessCharts.module.css'

@@ -3,9 +3,9 @@ import { Recorder } from '../../../../engine/record/recorder.ts'
 import type { Recording } from '../../../../engine/record/recording.ts'
 import type { Step } from '../../../../engine/record/step.ts'
 import { narratedRaftProtocol } from '../../../../narration/raft/protocol.ts'
+import type { RaftScenario } from '../../../../protocols/raft/config.ts'
 import type { RaftNodeState } from '../../../../protocols/raft/state.ts'
 import { formatLink } from '../../../../store/url/link.ts'
-import type { RaftScenario } from '../../typedRun.ts'
 import {
   type CurrentTermCommitRuleSetting,
   RAFT_FIGURE8_PANEL_LETTERS,

@@ -3,11 +3,11 @@ import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { DATA_CENTER_NETWORK } from '../../../../experiments/tiers/loadTest.ts'
 import { narratedWebTiersProtocol } from '../../../../narration/tiers/protocol.ts'
+import type { WebTiersScenario } from '../../../../protocols/tiers/config.ts'
 import { createWebTiersConfig, type WebTiersConfig } from '../../../../protocols/tiers/config.ts'
 import { SLOW_REPLY_THRESHOLD_ms } from '../../../../protocols/tiers/latencies.ts'
 import { integersFromOneTo } from '../../../../protocols/tiers/names.ts'
 import { buildWebTiersViewModel } from '../../model/tiersViewModel.ts'
-import type { WebTiersScenario } from '../../typedRun.ts'
 
 export const SLOW_REPLY_PROBABILITY = 0.01
 

@@ -60,10 +60,9 @@ class RecordedOutput(io.TextIOBase):
             self.terminal.flush()
 
 
-def write_input_file(folder: str, name: str, text: str) -> None:
+def write_input_file(folder: str, name: str, content: bytes) -> None:
     path = Path(folder, *(part for part in name.split('/') if part != '..'))
     path.parent.mkdir(parents=True, exist_ok=True)
-    content = text.encode(errors='replace')
     # A scenario holds the decompressed text of a .gz file.
     if name.endswith('.gz'):
         import gzip
@@ -80,7 +79,7 @@ def folder_with_files(files: list[dict[str, str]], keeps_output: bool) -> Iterat
     previous, folder = os.getcwd(), tempfile.mkdtemp(prefix='clusterscope-files-')
     try:
         for file in files:
-            write_input_file(folder, file['name'], file['text'])
+            write_input_file(folder, file['name'], file['bytes'].encode('latin-1'))
         os.chdir(folder)
         yield
     finally:

@@ -90,8 +90,8 @@ describe('Zave 2012, figure "AtMostOneRing", under the three variants', () => {
   test('the ring breaks when node 19 fails, and the column gives that step', async () => {
     const comparison = await comparisonOf(publicScenario('chord-broken-two-rings'))
     const breaks = comparison.alignment.positionOf(1, 38)
-    expect(actionAt(comparison, breaks)).toMatchObject({ do: 'fail', node: 19 })
-    expect(describeActionAtTimelinePosition(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: fail 19"`)
+    expect(actionAt(comparison, breaks)).toMatchObject({ do: 'crash', node: 19 })
+    expect(describeActionAtTimelinePosition(comparison, breaks)).toMatchInlineSnapshot(`"Action 8 of 10: crash 19"`)
     expect(at(comparison, breaks - 1).map(({ broken }) => broken)).toEqual([undefined, undefined, undefined])
     const paper = at(comparison, breaks)[1]
     expect(paper?.standings.find(({ property }) => property.name === 'AtMostOneRing')).toMatchObject({

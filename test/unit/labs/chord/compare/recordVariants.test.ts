@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { serializeScenario } from '../../../../../src/engine/scenario/parse.ts'
-import { parseScenario } from '../../../../../src/engine/scenario/parseScenario.ts'
 import {
   type ChordVariantRun,
   recordChordVariantRuns,
@@ -8,6 +7,7 @@ import {
 import { adaptScenarioToVariant } from '../../../../../src/labs/chord/pages/variants/variants.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../../../../src/narration/registry.ts'
 import type { ChordConfig } from '../../../../../src/protocols/chord/config.ts'
+import { parseScenario } from '../../../../support/parseScenario.ts'
 import { chordScenario, publicScenario, recordedChord } from '../../../../support/scenarios.ts'
 import { recordAllVariants } from './support.ts'
 

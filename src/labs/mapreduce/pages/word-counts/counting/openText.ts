@@ -1,6 +1,11 @@
 import { type InputSplitByteRange, inputSplitRanges } from '../../../../../engine/input/inputSplits.ts'
-import type { ByteString } from '../../../../../engine/input/utf8.ts'
-import { decodeToUtf8, FILE_TYPE_SAMPLE_BYTES, findStartOfUtf8Text } from '../../../../../engine/text/decode.ts'
+import { type ByteString, bufferOf, bytesOf } from '../../../../../engine/input/utf8.ts'
+import {
+  decodeText,
+  findStartOfUtf8Lines,
+  NOT_UTF8_TEXT,
+  TEXT_SAMPLE_BYTES,
+} from '../../../../../loading/decodeText.ts'
 import { jobInputFiles } from '../../../../../protocols/mapreduce/data/inputFiles.ts'
 import type { TextSource } from '../../../../../protocols/mapreduce/data/parallelWordCount.ts'
 import { fetchTextFile } from '../../../../../store/loading/scenarioFiles.ts'
@@ -19,9 +24,6 @@ export interface WordCountInputSplit extends InputSplitByteRange {
 /** A text that is ready to be counted. */
 export interface TextPreparedForCounting {
   readonly name: string
-  readonly encoding: string
-  /** A note for the user about how the file was decoded. */
-  readonly note?: string
   readonly source: TextSource
   readonly splits: readonly WordCountInputSplit[]
   readonly job: WordCountJobConfig
@@ -36,38 +38,30 @@ const DEFAULT_SPLIT_COUNT = 15
 const MAX_INSPECTED_BYTES = 1_000_000
 /** The maximum file size. In a larger file, the count of a word might not fit in 32 bits. */
 const MAX_FILE_BYTES = 4_000_000_000
-/** The size limit for a file that is not UTF-8, because such a file must be converted in memory. */
+/** The size limit for a file in UTF-16 or without line feeds, because such a file must be converted in memory. */
 const MAX_IN_MEMORY_BYTES = 512_000_000
 
-/**
- * Opens a text. Throws an error with a message for the user if the text cannot be read.
- *
- * @param asWhole whether to detect the encoding from the whole file. Use this if the start was valid UTF-8 but the rest
- * was not.
- */
-export async function openTextForCounting(input: WordCountInput, asWhole = false): Promise<TextPreparedForCounting> {
-  return input.kind === 'file' ? openFile(input.file, asWhole) : openJob(input)
+/** Opens a text. Throws an error with a message for the user if the text cannot be read. */
+export async function openTextForCounting(input: WordCountInput): Promise<TextPreparedForCounting> {
+  return input.kind === 'file' ? openFile(input.file) : openJob(input)
 }
 
-async function openFile(file: File, asWhole: boolean): Promise<TextPreparedForCounting> {
+async function openFile(file: File): Promise<TextPreparedForCounting> {
   const { name } = file
-  const withSplits = async (blob: Blob, isText: boolean, encoding: string, note?: string) => {
+  const withSplits = async (blob: Blob, isText: boolean) => {
     const splits = createSplits(0, blob.size, await chooseSplitBytes(blob))
-    return { name, encoding, note, source: sourceOf(blob, isText), splits, job: defaultWordCountJob(undefined) }
+    return { name, source: sourceOf(blob, isText), splits, job: defaultWordCountJob(undefined) }
   }
   if (file.size > MAX_FILE_BYTES) throw new RangeError(`${name} is too large. The limit is ${MAX_FILE_BYTES / 1e9} GB.`)
   try {
-    const head = new Uint8Array(await file.slice(0, FILE_TYPE_SAMPLE_BYTES).arrayBuffer())
-    const start = asWhole || file.size <= FILE_TYPE_SAMPLE_BYTES ? undefined : findStartOfUtf8Text(head)
-    if (start !== undefined) return await withSplits(file.slice(start), false, 'UTF-8')
+    const start = findStartOfUtf8Lines(new Uint8Array(await file.slice(0, TEXT_SAMPLE_BYTES).arrayBuffer()))
+    if (start !== undefined) return await withSplits(file.slice(start), false)
     if (file.size > MAX_IN_MEMORY_BYTES) {
-      throw new RangeError(
-        `${name} is not in UTF-8. Files larger than ${MAX_IN_MEMORY_BYTES / 1e6} MB must be in UTF-8.`,
-      )
+      throw new RangeError(`${name} is larger than ${MAX_IN_MEMORY_BYTES / 1e6} MB, so it must be lines of UTF-8 text.`)
     }
-    const decoded = decodeToUtf8(new Uint8Array(await file.arrayBuffer()))
-    if (!decoded.ok) throw new RangeError(`${name} ${decoded.why}.`)
-    return await withSplits(new Blob([decoded.bytes]), true, decoded.encoding, decoded.note)
+    const text = decodeText(new Uint8Array(await file.arrayBuffer()))
+    if (text === undefined) throw new RangeError(`${name} ${NOT_UTF8_TEXT}.`)
+    return await withSplits(new Blob([text]), true)
   } catch (error) {
     if (error instanceof RangeError) throw error
     throw new Error(`${name} cannot be read. It may be a folder, or it may have been moved or changed.`)
@@ -85,8 +79,7 @@ function createSplits(begin: number, fileBytes: number, splitBytes: number): Wor
 
 async function chooseSplitBytes(blob: Blob): Promise<number> {
   if (blob.size > MAX_INSPECTED_BYTES) return Math.ceil(blob.size / DEFAULT_SPLIT_COUNT)
-  const bytes = new Uint8Array(await blob.arrayBuffer())
-  return splitBytesIn(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
+  return splitBytesIn(bytesOf(new Uint8Array(await blob.arrayBuffer())))
 }
 
 const splitBytesIn = (data: ByteString) => findSplitSizeForMapCount([data], DEFAULT_SPLIT_COUNT, 'fewer') ?? data.length
@@ -108,8 +101,8 @@ async function openJob({
     all += data.replace(/^\xef\xbb\xbf/, '   ')
     if (!all.endsWith('\n')) all += '\n'
   }
-  const blob = new Blob([Uint8Array.from(all, (byte) => byte.charCodeAt(0))])
-  return { name, encoding: 'UTF-8', source: sourceOf(blob, true), splits, job }
+  const blob = new Blob([bufferOf(all)])
+  return { name, source: sourceOf(blob, true), splits, job }
 }
 
 function sourceOf(blob: Blob, isText: boolean): TextSource {

@@ -71,25 +71,6 @@ export function filterRankedWords(words: readonly RankedWord[], search: string):
   return wanted === '' ? words : words.filter(({ word }) => word.toLowerCase().includes(wanted))
 }
 
-/**
- * A spreadsheet treats a cell that starts with one of these characters as a formula. A leading apostrophe makes it
- * text.
- */
-const FORMULA_PREFIX = /^[=+\-@\t\r]/
-
-/** Formats a table as CSV. The byte order mark at the start tells spreadsheets that the file is UTF-8. */
-export function formatSpreadsheetCsv(
-  columns: readonly string[],
-  rows: readonly (readonly (string | number)[])[],
-): string {
-  const cell = (value: string | number) => {
-    const text = String(value)
-    const safe = typeof value === 'string' && FORMULA_PREFIX.test(text) ? `'${text}` : text
-    return /[",;\r\n']/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe
-  }
-  return `\ufeff${[columns, ...rows].map((row) => `${row.map(cell).join(',')}\r\n`).join('')}`
-}
-
 /** Sorts a job's output pairs. When sorting by value, the largest numbers come first and strings come after numbers. */
 export function sortOutputPairs(
   pairs: readonly ReducerOutputPair[],

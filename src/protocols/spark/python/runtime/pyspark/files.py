@@ -115,6 +115,19 @@ class TextFiles:
         return splits
 
     def read(self, split: Split) -> Iterator[str]:
+        is_text = True
+        for line in self._read_lines(split):
+            is_text = is_text and self.check_encoding(self.paths_read[split.file], line)
+            yield line
+
+    def check_encoding(self, path: str, text: str) -> bool:
+        """Like Spark, the lab replaces the bytes that are not UTF-8. Warns and returns False if the text had any."""
+        if '\ufffd' not in text and '\0' not in text:
+            return True
+        self._warn('inputEncoding', f'{os.path.basename(path)} is not UTF-8 text. Save it as plain text in UTF-8.')
+        return False
+
+    def _read_lines(self, split: Split) -> Iterator[str]:
         """A split skips its first line, and reads every later line that starts inside it or directly after it."""
         if self.paths_read[split.file].endswith('.gz'):
             yield from read_gzip_lines(self.paths_read[split.file])

@@ -39,7 +39,9 @@ def read_whole_file(path: str) -> tuple[str, str]:
         import gzip
 
         data = gzip.decompress(data)
-    return f'file:{Path(path).as_posix()}', data.decode(errors='replace')
+    text = data.decode(errors='replace')
+    Application.current.files.check_encoding(path, text)
+    return f'file:{Path(path).as_posix()}', text
 
 
 class SparkFiles:

@@ -1,9 +1,0 @@
-/** Escapes text for use between two tags. */
-export const escapeHtmlText = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('<', '&lt;')
-
-/** Serializes a value as JSON that cannot close the surrounding script element, whatever strings it contains. */
-export const toScriptSafeJson = (value: unknown): string =>
-  JSON.stringify(value).replace(
-    /[<\u2028\u2029]/g,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )

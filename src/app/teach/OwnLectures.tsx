@@ -1,0 +1,83 @@
+import { Plus } from 'lucide-react'
+import { useState } from 'react'
+import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import type { DraftListEntry } from '../../loading/stored/readDraftList.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
+import { Button } from '../../ui/controls/Button.tsx'
+import { openGrading } from '../assignments/results/openGrading.ts'
+import { readCurrentAssignment } from '../assignments/teacher/currentAssignments.tsx'
+import { HandOutDialog } from '../assignments/teacher/HandOutActions.tsx'
+import { openLectureExport } from '../export/openLectureExport.ts'
+import { DraftsDialog } from '../lecture/editor/components/DraftsDialog.tsx'
+import { chooseLectureFile } from '../lecture/editor/draftCommands.ts'
+import { formatTitleOrUntitled, listLectureDrafts, useLectureDraftsRevision } from '../lecture/editor/draftList.ts'
+import { confirmTextsFit } from '../lecture/editor/editorActions.ts'
+import { editEmptyLecture, reopenDraftInEditor } from '../lecture/editor/openDraft.ts'
+import { readLectureOfDraft } from '../lecture/editor/readDraft.ts'
+import { presentLecture } from '../lecture/presentLecture.ts'
+import styles from './TeachPage.module.css'
+
+/** The drafts in this browser. */
+export function OwnLectures() {
+  useLectureDraftsRevision()
+  const [isManaging, setIsManaging] = useState(false)
+  const drafts = listLectureDrafts()
+  return (
+    <section>
+      <div className={styles.heading}>
+        <h2>Your lectures{drafts.some(({ assignmentId }) => assignmentId) && ' and assignments'}</h2>
+        {drafts.length > 0 && (
+          <Button weight="quiet" onClick={() => setIsManaging(true)}>
+            All drafts…
+          </Button>
+        )}
+        <Button weight="quiet" onClick={chooseLectureFile}>
+          Open a lecture file…
+        </Button>
+        <Button onClick={editEmptyLecture}>
+          <Plus size={16} />
+          New lecture
+        </Button>
+      </div>
+      {drafts.length === 0 && (
+        <small>The lectures and assignments that you create or edit in this browser appear here.</small>
+      )}
+      <ul className={styles.drafts}>
+        {drafts.map((draft) => (
+          <DraftRow key={draft.id} draft={draft} />
+        ))}
+      </ul>
+      {isManaging && <DraftsDialog onClose={() => setIsManaging(false)} />}
+    </section>
+  )
+}
+
+function DraftRow({ draft }: { draft: DraftListEntry }) {
+  const [handedOut, setHandedOut] = useState<LectureDocument>()
+  const { id, assignmentId } = draft
+  const title = formatTitleOrUntitled(draft)
+  const reportError = () => showLoadErrorNotice('the draft')
+  const edit = () => void reopenDraftInEditor(id).catch(reportError)
+  const readThen = async (action: (lecture: LectureDocument) => void) => {
+    const lecture = await (assignmentId ? readCurrentAssignment(assignmentId) : readLectureOfDraft(id))
+    if (lecture && confirmTextsFit(lecture, { label: 'Edit', run: edit })) action(lecture)
+  }
+  const button = (label: string, action: (lecture: LectureDocument) => void) => (
+    <Button weight="quiet" onClick={() => void readThen(action).catch(reportError)}>
+      {label}
+    </Button>
+  )
+  return (
+    <li className={styles.actions} aria-label={title}>
+      <bdi>
+        {title} {assignmentId && <small>Assignment</small>}
+      </bdi>
+      {assignmentId ? button('Hand out…', setHandedOut) : button('Present', presentLecture)}
+      <Button weight="quiet" onClick={edit}>
+        Edit
+      </Button>
+      {assignmentId ? button('Grade', openGrading) : button('Export…', openLectureExport)}
+      {handedOut && <HandOutDialog assignment={handedOut} onClose={() => setHandedOut(undefined)} />}
+    </li>
+  )
+}

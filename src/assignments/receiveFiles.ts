@@ -1,0 +1,70 @@
+import type { HandIn } from '../engine/lecture/handIn.ts'
+import { LECTURE_SCHEMA_VERSION } from '../engine/lecture/lecture.ts'
+import { toCanonicalJson } from '../engine/text/canonical.ts'
+import { decodeText } from '../loading/decodeText.ts'
+import { readHandIn } from '../loading/readHandIn.ts'
+import type { HandInFile, RejectedFile } from './grades.ts'
+import { normalizeStudentId } from './items.ts'
+import { findSubmitter, type Submitter } from './submitter.ts'
+import { unpackFile } from './unpackFiles.ts'
+
+interface FileOrigin {
+  /** The path, which leads through zip files. */
+  readonly file: string
+  /** Files with a higher number arrived later. Files with one number arrived in an unknown order. */
+  readonly arrival: number
+  readonly submitter: Submitter | undefined
+  /** Whether the file came in a download from the course platform, which has all current files of its submitter. */
+  readonly isInDownload: boolean
+  /** Equal for identical hand-ins, whatever their encoding and layout, and for the same unreadable file. */
+  readonly fingerprint: string
+}
+
+export interface ReceivedHandIn extends FileOrigin {
+  readonly handIn: HandIn
+  readonly notes: readonly string[]
+}
+
+interface UnreadableFile extends FileOrigin, RejectedFile {
+  /** The text of a file that may be an assignment. */
+  readonly lectureText?: string | undefined
+}
+
+export type ReceivedFile = ReceivedHandIn | UnreadableFile
+
+/** Unpacks and parses one file of the teacher. It needs no assignment, so the hand-ins can name theirs. */
+export async function receiveFile(
+  given: HandInFile | RejectedFile,
+  arrival: number,
+  pause: () => Promise<void>,
+): Promise<ReceivedFile[]> {
+  const container = 'reason' in given ? given.file : (given.folder ?? given.name)
+  const owner = findSubmitter(container)
+  const received: ReceivedFile[] = []
+  for (const unpacked of 'reason' in given ? [given] : await unpackFile(given, pause)) {
+    await pause()
+    const file = 'reason' in unpacked ? unpacked.file : unpacked.name
+    // The path within the container comes first, because “CS_425_2026_Fall.zip” only looks like a file from Canvas.
+    const listed = findSubmitter(file.slice(container.length))
+    // A student's own zip file is no download, whatever names it holds, so it replaces nobody's files.
+    const isInDownload = listed !== undefined && listed.platform !== owner?.platform
+    const origin = { file, arrival, submitter: listed ?? owner, isInDownload }
+    received.push({ ...origin, ...readContent(file, unpacked) })
+  }
+  return received
+}
+
+function readContent(file: string, unpacked: HandInFile | RejectedFile) {
+  const refuse = (reason: string, size = 0) => ({ reason, fingerprint: `${file.split('/').at(-1)} ${size} ${reason}` })
+  if ('reason' in unpacked) return refuse(unpacked.reason)
+  const { content } = unpacked
+  const parsed = readHandIn(content)
+  if (!parsed.ok) return { ...refuse(parsed.reason, content.length), lectureText: readLectureText(content) }
+  const { handIn, notes } = parsed
+  return { handIn, notes, fingerprint: toCanonicalJson({ ...handIn, student: normalizeStudentId(handIn.student) }) }
+}
+
+function readLectureText(content: Uint8Array | string): string | undefined {
+  const text = decodeText(content)
+  return text?.includes(LECTURE_SCHEMA_VERSION) ? text : undefined
+}

@@ -1,0 +1,5 @@
+declare module 'papaparse/papaparse.min.js' {
+  import Papa from 'papaparse'
+
+  export default Papa
+}

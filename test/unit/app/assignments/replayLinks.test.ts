@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest'
+import { findReplayPath } from '../../../../src/app/assignments/results/itemLinks.ts'
+import { listAssignmentItems } from '../../../../src/assignments/items.ts'
+import { createModelHandIn } from '../../../../src/assignments/modelAnswers.ts'
+import { decompressFromUrl } from '../../../../src/store/url/urlCompression.ts'
+import { createAssignment, LOADING } from '../../../support/grading.ts'
+import { publicScenario } from '../../../support/scenarios.ts'
+
+test('the link to a student’s run of a challenge holds neither its solution nor its hints', async () => {
+  const scenario = publicScenario('quorum-challenge-new-then-old')
+  expect(Object.keys(scenario)).toEqual(expect.arrayContaining(['solution', 'hints']))
+  const beats = [{ id: 'task', at: 'start', claim: 'Solve it.', check: [], task: {} }]
+  const assignment = createAssignment({ id: 'stop', title: 'Challenge', scenario, beats })
+  const handIn = await createModelHandIn(assignment, 's1', LOADING)
+  const path = await findReplayPath(assignment, listAssignmentItems(assignment)[0], handIn)
+  const linked = JSON.stringify(decompressFromUrl(/~([^/]*)/.exec(path ?? '')?.[1] ?? '', 1e6))
+  expect(linked).toContain('"s1: Challenge"')
+  expect(linked).not.toMatch(/"(?:solution|hints)":/)
+})
