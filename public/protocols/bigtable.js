@@ -178,23 +178,19 @@ function viewNode({ written, rows, cached, server, log, sstables, isServing, mem
   return bottom({ Tablet: tablets.join(', ') || 'none', Memtable: format(memtable) })
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
-function conclusion([{ rows, written }], { events, faults, lost, crashed, violated, isIdle }) {
+// Explains the end of a run. The page adds the faults that changed the *result*.
+function conclusion([{ rows, written }], { events, violated, isIdle }) {
   if (!isIdle) return
-  if (!rows) {
-    const loss = (crashed.includes('M') && lost.findLast((m) => m.node === 'M')) || (lost.at(-1) ?? faults.at(-1))
-    const cause = crashed.includes('Client') ? '[Client] crashed' : loss?.text ?? 'the replies took too long'
-    return `*The client gets no result*, because ${cause}. It has a confirmation for ${written} of its ${WRITES.length} writes.`
-  }
+  const pending = written < WRITES.length ? `write ${written + 1} of ${WRITES.length}` : 'the scan'
+  if (!rows) return `*The client gets no result*, because ${pending} never got a reply from a tablet server.`
   const scan = events.find((e) => e.state?.rows)
   const [missing] = merge(WRITES).filter((cell) => !has(rows, cell))
   if (missing && events.some((e) => e.message?.type === 'append')) return
-  if (missing) return `*The confirmed write ${format([missing])} is lost*, because it was only in a memtable when the tablet was reassigned. ` +
-    `Without a commit log, [${scan.from}] had nothing to replay.`
-  const outcome = `*The scan returns the newest values*, ${format(rows)}`
-  if (violated.length > 0) return `${outcome}. But a write was confirmed before it was in GFS, so a crash could have lost it.`
-  const replay = events.findLast((e) => e.kind === 'message' && e.message.type === 'log' && e.node === scan.from && e.step < scan.step)
-  const fault = faults.findLast((f) => f.step < (replay ?? scan).step) ?? faults.at(-1)
-  const how = replay ? 'took over the tablet from the SSTables and the commit log' : 'merged its memtable with the SSTables'
-  return `${outcome}${fault ? `, although ${fault.text}` : ''}. [${scan.from}] ${how} in GFS.`
+  if (missing) return `*The confirmed write ${format([missing])} is lost*, because the write was only in a memtable, ` +
+    `so [${scan.from}] found nothing to replay in the commit log.`
+  if (violated.length > 0) return '*A confirmed write is at risk*, because the server confirmed it before it was in GFS.'
+  const logs = events.filter((e) => e.kind === 'message' && e.message.type === 'log' && e.step < scan.step)
+  const how = logs.some((e) => e.node === scan.from) ? 'rebuilt the tablet from the SSTables and the commit log'
+    : 'merged its memtable with the SSTables'
+  return `*The scan returns the newest values*, because [${scan.from}] ${how} in GFS.`
 }

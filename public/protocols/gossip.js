@@ -69,39 +69,28 @@ function spread(state, version, ctx) {
   ctx.setTimer('round', ROUND_MS)
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
+// Explains the end of a run. The page adds the faults that changed the *result*.
 function conclusion(all, run) {
   const { events, nodes } = run
   const latest = all[0].published
   const stateBefore = ({ node, step }) => events.findLast((e) => e.node === node && e.step < step && e.state)?.state
   const behind = nodes.filter((_, i) => all[i].version < latest)
   const outcome = behind.length === nodes.length ? `*Version ${latest} is lost*`
-    : `*Only ${nodes.length - behind.length} of the ${nodes.length} nodes ended with version ${latest}*`
+    : `*${run.formatNodes(behind)} ${behind.length > 1 ? 'miss' : 'misses'} version ${latest}*`
   const setback = events.findLast((e) => e.kind === 'message' && behind.includes(e.node) &&
     e.state.version < latest && stateBefore(e)?.version === latest)
   if (setback)
     return `${outcome}, because [${setback.node}] replaced it with the older version ${setback.state.version} ` +
-      `from [${setback.from}]. A node must take only higher versions.`
+      `from [${setback.from}].`
   if (run.violated.length > 0 || !run.isIdle) return
-
-  if (behind.length === 0) {
-    const fault = run.faults.at(-1)
-    const reason = {
-      crash: 'its version is durable and other nodes spread it too',
-      duplicate: 'a node ignores a version that it already has',
-    }[fault?.kind] ?? 'each node got at least one of the many rumors'
-    return `*All ${nodes.length} nodes have version ${latest}*, because the nodes passed it on to random peers.` +
-      (fault ? ` Although ${fault.text}, ${reason}.` : '')
-  }
-  if (behind.length < nodes.length && behind.every((node) => run.crashed.includes(node)))
-    return `${outcome}, because ${run.formatNodes(behind)} crashed and stayed down. ` +
-      'The rumors still reached every running node.'
+  if (latest === 0) return '*Nothing is published*.'
+  if (behind.length === 0)
+    return `*All ${nodes.length} nodes have version ${latest}*, because [A] published it last, ` +
+      'and the nodes passed it on to random peers.'
   const missed = run.lost.findLast((m) => m.message.version === latest && behind.includes(m.node))
   if (missed)
-    return `${outcome}, because ${missed.text}. No other rumor brought that version to [${missed.node}].`
-  const crash = run.faults.find((f) => f.kind === 'crash' &&
-    stateBefore(f)?.roundsLeft > 0 && stateBefore(f).version === latest)
-  const limit = crash ? `[${crash.node}] crashed before it had finished its ${ROUNDS} rounds`
-    : `Each node stops after ${ROUNDS} rounds, so gossip can miss a node`
-  return `${outcome}, because no node that had it picked ${run.formatNodes(behind).replace(' and ', ' or ')} at random. ${limit}.`
+    return `${outcome}, because [${missed.node}] did not receive the rumor from [${missed.from}], ` +
+      `and a node stops after ${ROUNDS} rounds.`
+  return `${outcome}, because no node that had it picked ` +
+    `${run.formatNodes(behind).replace(' and ', ' or ')} as its random peer.`
 }

@@ -59,26 +59,19 @@ function sendTo(receiver) {
   }
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
+// Explains the end of a run. The page adds the faults that changed the *result*.
 function conclusion(all, run) {
   if (run.violated.length > 0 || !run.isIdle) return
   const knows = (i, j, count = all[j].vector[j]) => all[i].vector[j] >= count
   const missed = run.lost.findLast(({ node, from, message }) =>
     !knows(NODES.indexOf(node), NODES.indexOf(from), message.vector[NODES.indexOf(from)]))
   if (missed)
-    return `*${missed.node} never learns of a send event of ${missed.from}*, because ${missed.text}. ` +
-      `So that event does not happen before any event of [${missed.node}].`
-  const fault = run.lost.at(-1) ?? run.faults.at(-1)
-  const effect = {
-    lost: 'the receiver learned of that send event from another message',
-    crash: 'its clocks are durable and never go back',
-    duplicate: 'the copy counts only as one more receive event',
-  }[fault?.kind] ?? 'every receive event has a later timestamp than its send event'
-  const ending = fault ? `Although ${fault.text}, ${effect}.` : 'Only a chain of messages orders the events of two processes.'
+    return `*${missed.node} never learns of a send event of ${missed.from}*, because no message ` +
+      `brought that event into the vector clock of [${missed.node}].`
   const pairs = NODES.flatMap((_, i) => NODES.slice(0, i).map((_, j) => [j, i]))
   const [a, b] = pairs.find(([i, j]) => !knows(i, j) && !knows(j, i)) ?? []
   if (a === undefined)
-    return `*No two last events are concurrent*, because the vector clocks put them all in one order. ${ending}`
+    return '*No two last events are concurrent*, because the vector clocks put them all in one order.'
   return `*The last events of ${NODES[a]} and ${NODES[b]} are concurrent*, because neither vector, ` +
-    `[${all[a].vector.join(', ')}] or [${all[b].vector.join(', ')}], is at least as large in every entry. ${ending}`
+    `[${all[a].vector.join(', ')}] or [${all[b].vector.join(', ')}], is at least as large in every entry.`
 }

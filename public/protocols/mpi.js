@@ -162,23 +162,20 @@ function viewRank(state, id) {
   }
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
-function conclusion(all, { events, faults, lost, violated, isIdle, formatNodes }) {
-  if (violated.includes('NoDeadlock')) {
-    const stuck = findDeadlocked(all)
-    return `*${stuck.length > 0 ? `${formatNodes(stuck)} are deadlocked` : 'The ranks ran into a deadlock'}*, because two partners ` +
-      'both called MPI_Send first. Each send waits for an MPI_Recv that the blocked partner never reaches.'
-  }
+// Explains the end of a run. The page adds the faults that changed the *result*.
+function conclusion(all, { events, violated, isIdle, formatNodes }) {
+  if (violated.includes('NoDeadlock'))
+    return '*The ranks run into a deadlock*, because two partners both called MPI_Send first, ' +
+      'and each send waits for the other’s MPI_Recv.'
   if (violated.length > 0 || !isIdle) return
   const unfinished = RANKS.filter((_, i) => all[i].total === null)
   if (unfinished.length === 0)
-    return `*Every rank has the total, ${all[0].total}*, because the ranks exchanged and added their sums in ${ROUNDS} rounds.` +
-      (faults.length > 0 ? ` Every sum arrived, although ${faults.at(-1).text}.` : '')
-  const crash = faults.find((f) => f.kind === 'crash' && unfinished.includes(f.node))
+    return `*Every rank has the total ${all[0].total}*, because the ranks exchanged and added their sums in ${ROUNDS} rounds.`
+  const outcome = unfinished.length === RANKS.length ? '*No rank gets the total*'
+    : `*The total never reaches ${formatNodes(unfinished)}*`
   const fatal = events.find((e) => e.name === 'fatal')
-  const result = unfinished.length === RANKS.length ? 'No rank gets the total' : `The total never reaches ${formatNodes(unfinished)}`
-  if (crash) return `*The job fails*, because ${crash.text} and MPI does not repeat a rank’s work. ${result}.`
-  const cause = (lost.find((m) => m.step < (fatal?.step ?? Infinity)) ?? faults.at(-1))?.text
-  if (fatal) return `*The job fails*, because [${fatal.node}] got no answer in time${cause ? ` after ${cause}` : ''}. ${result}.`
-  return cause && `*The job hangs*, because ${cause} and a blocking call waits forever. ${result}.`
+  if (fatal) return `${outcome}, because [${fatal.node}] got no answer from its partner in time and aborted the job.`
+  const waiting = unfinished.filter((id) => events.some((e) => e.node === id && e.message?.type === 'alive'))
+  if (waiting.length > 0) return `${outcome}, because [${waiting[0]}] waits in a blocking call, and MPI never sends a message again.`
+  return `${outcome}, because MPI does not repeat the work of a rank.`
 }

@@ -161,7 +161,7 @@ function findMajority({ ballot, promises = [], accepts, promised, acceptedBallot
   if (isMajority(nodes)) return [{ nodes, label: `Majority: ${nodes.length} of 3 ${text}` }]
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
+// Explains the end of a run. The page adds the faults that changed the *result*.
 function conclusion(all, run) {
   const { events, formatNodes } = run
   const accepts = events.filter((e) =>
@@ -170,64 +170,30 @@ function conclusion(all, run) {
     accepts.some((e) => e.node === node && e.message.ballot === ballot && e.step <= step))
   const wins = accepts.filter((e) => isMajority(votersOf(e.message.ballot, e.step)))
   const proposalOf = (ballot) => events.find((e) => e.state?.ballot === ballot && e.state.phase === 2)
-  const ballots = events.map((e) => e.state?.ballot).filter(Boolean)
-
-  // Returns the fault that kept the proposer of a ballot from finishing it.
-  function findFault(ballot) {
-    const start = events.find((e) => e.state?.ballot === ballot)
-    const types = proposalOf(ballot) ? ['accept', 'accepted'] : ['prepare', 'promise']
-    const lost = run.lost.filter((m) => m.message.ballot === ballot && types.includes(m.message.type) &&
-      !(m.node === start.node && m.reason === 'receiverDown'))
-    const silent = ACCEPTORS.filter((node) => lost.some((m) => m.node === node || m.from === node))
-    if (!isMajority(ACCEPTORS.filter((node) => !silent.includes(node)))) {
-      const reason = lost.every((m) => m.reason === 'receiverDown') ? `${formatNodes(silent)} were down`
-        : lost.every((m) => m.reason === 'partition') ? `the partition separated [${start.node}] from ${formatNodes(silent)}`
-        : `messages to or from ${formatNodes(silent)} were lost`
-      return `${reason}, so [${start.node}] got no majority in ballot ${ballot}`
-    }
-    const last = events.findLast((e) => e.state?.ballot === ballot && e.state.phase > 0)
-    if (!run.faults.some((f) => f.kind === 'crash' && f.node === start.node && f.step > last?.step)) return
-    if (wins.some((e) => e.message.ballot === ballot)) return `[${start.node}] crashed before the replies arrived`
-    if (!proposalOf(ballot)) return `[${start.node}] crashed before it proposed a value in ballot ${ballot}`
-  }
 
   if (wins.length === 0) {
-    const fault = run.isIdle && ballots.length > 0 && findFault(Math.max(...ballots))
-    return fault ? `*No value is chosen*, because ${fault}. No proposer tries again.` : undefined
+    const last = Math.max(0, ...events.map((e) => e.state?.ballot ?? 0))
+    if (!run.isIdle) return
+    if (last === 0) return '*No value is chosen*, because no proposer started a ballot.'
+    const missing = proposalOf(last) ? 'was not accepted by' : 'did not get promises from'
+    return `*No value is chosen*, because the last ballot, ballot ${last}, ${missing} a majority of the acceptors.`
   }
   const [{ from: winner, step, message: { ballot, value } }] = wins
   const rival = wins.find((e) => e.message.value !== value)
   if (rival && proposalOf(rival.message.ballot)?.state.highest?.[1] === value)
-    return `*Both ${value} and ${rival.message.value} are chosen*, because [${rival.from}] proposed its own value ` +
-      `in ballot ${rival.message.ballot}. It received a promise that reported ${value}, but ignored it.`
+    return `*Both ${value} and ${rival.message.value} are chosen*, because [${rival.from}] ignored a promise ` +
+      `that reported ${value}, and proposed its own value in ballot ${rival.message.ballot}.`
   if (rival || run.violated.length > 0 || !run.isIdle) return
 
-  const chosen = `*The value ${value} is chosen*`
-  const earlier = ballots.filter((other) => other < ballot)
-  const setback = earlier.length > 0 && findFault(Math.max(...earlier))
+  const unaware = run.nodes.filter((node, i) => all[i].chosen === null && !run.crashed.includes(node) &&
+    run.lost.some((m) => m.from === node || m.node === node))
+  if (unaware.length > 0)
+    return `*${formatNodes(unaware)} ${unaware.length > 1 ? 'do' : 'does'} not learn that ${value} is chosen*, ` +
+      `because no ballot of [${unaware[0]}] got replies from a majority in both phases.`
+  const outcome = `*The value ${value} is chosen*`
+  if (ballot === 1)
+    return `${outcome}, because ${formatNodes(votersOf(ballot, step))}, a majority of the acceptors, accepted it in ballot 1.`
   const reported = proposalOf(ballot)?.state.highest?.[1]
-  const choice = reported
-    ? `A promise reported ${reported}, ${reported === value ? 'so' : 'but'} [${winner}] proposed ${value}.`
-    : `The promises reported no value, so [${winner}] was free to propose its own.`
-  if (setback) return `${chosen} in ballot ${ballot}, because ${setback}. ${choice}`
-  const unaware = run.nodes.filter((_, i) => all[i].chosen === null)
-  const outcome = `${chosen}${unaware.length === 0 ? ' and both proposers learn it' : ''}, because ` +
-    `${formatNodes(votersOf(ballot, step))}, a majority of the acceptors, accepted it in ballot ${ballot}.`
-  for (const node of unaware) {
-    const own = all[run.nodes.indexOf(node)].ballot
-    const crash = run.faults.find((f) => f.kind === 'crash' && f.node === node)
-    const fault = own > 0 ? findFault(own) : crash && 'it crashed before it started a ballot'
-    if (fault) return `${outcome} [${node}] does not learn it, because ${fault}.`
-  }
-  const slow = run.faults.findLast((f) => f.kind !== 'duplicate' && f.message?.ballot < ballot &&
-    !events.some((e) => e.step < f.step && e.state?.ballot > f.message.ballot))
-  if (slow) return `${outcome} A higher ballot interrupted ballot ${slow.message.ballot} after ${slow.text}.`
-  const fault = run.faults.at(-1)
-  if (fault?.kind === 'duplicate') return `${outcome} Although ${fault.text}, each acceptor counts only once.`
-  const later = wins.findLast((e) => e.message.ballot > ballot)?.message.ballot
-  if (fault) return `${outcome} Although ${fault.text}, ` +
-    (later ? `ballot ${later} also gets a majority, again for ${value}.` : 'one majority is enough.')
-  if (earlier.length > 0) return `${outcome} Each earlier ballot was interrupted by a higher ballot.`
-  if (unaware.length > 0) return outcome
-  return `${outcome} The later proposer found ${value} in the promises and proposed it again.`
+  return `${outcome}, because ${reported ? `a promise reported ${reported}` : 'no promise reported a value'} ` +
+    `in ballot ${ballot}, and a majority then accepted the proposal of [${winner}].`
 }

@@ -50,14 +50,12 @@ function ping(state, ctx) {
   ctx.say(`${ctx.self} sends a ping.`)
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
-function conclusion(all, { faults, lost, isIdle }) {
-  const copy = faults.find((fault) => fault.kind === 'duplicate')
-  if (copy && all.some((s) => s.pongs > s.pings))
-    return `*A node counts more pongs than pings*, because ${copy.text}.`
-  if (lost[0] && all.some((s) => s.pongs < s.pings))
-    return `*A ping gets no pong*, because ${lost[0].text}. Nothing is resent.`
-  if (isIdle && !lost[0] && all[0].pings && all.every((s) => s.pongs === s.pings))
-    return (faults[0] ? `Although ${faults[0].text}, *every` : '*Every') +
-      ' ping gets its pong*, because every message arrived.'
+// Explains the end of a run. The page adds the faults that changed the *result*.
+function conclusion(all, { isIdle }) {
+  if (all.some((s) => s.pongs > s.pings))
+    return '*A node counts more pongs than pings*, because it counts every pong that arrives.'
+  if (!isIdle || !all.some((s) => s.pings > 0)) return
+  if (all.some((s) => s.pongs < s.pings))
+    return '*A ping gets no pong*, because no message is ever sent again.'
+  return '*Every ping gets its pong*, because the receiver replies to each ping.'
 }

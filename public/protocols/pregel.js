@@ -177,24 +177,23 @@ function viewWorker({ vertices }) {
   return { role: 'Worker', group: 'workers', fields: fields.length > 0 ? Object.fromEntries(fields) : { Vertices: 'none' } }
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
-function conclusion([{ output }], { events, faults, lost, violated, isIdle }) {
+// Explains the end of a run. The page adds the faults that changed the *result*.
+function conclusion([{ output }], { events, violated, isIdle }) {
   if (!isIdle) return
   const atMaster = events.filter((e) => e.node === 'M' && e.kind === 'timer')
   if (!output) return atMaster.some((e) => e.state.phase === 'failed')
-    ? '*The job fails*, because no worker answered the master’s ping in time. A checkpoint helps only if some worker can load it.'
-    : '*The job never finishes*, because the master [M] crashed. Checkpoints protect only against the failure of a worker.'
+    ? '*The job fails*, because no worker answered the master’s ping in time, so none could take over the vertices.'
+    : '*The job never finishes*, because only the master can drive the supersteps, and no checkpoint holds its state.'
   const late = events.find((e) => e.state?.lateness > 0)
-  const wrong = NAMES.filter((_, i) => output[i] !== MAXIMUM)
-  const outcome = wrong.length > 0 ? `*The output ${formatValues(output)} is wrong*` : `*Every vertex ends with the maximum, ${MAXIMUM}*`
-  if (late) return `${outcome}${wrong.length > 0 ? ', and' : ', but'} the value ${late.message.value} reached vertex ${late.message.to} ` +
-    `too late. The cause is that [${late.from}] reported “done” while its message was still in flight.`
-  if (violated.length > 0) return wrong.length > 0 && lost.length > 0 ? `${outcome} after ${lost[0].text}.` : undefined
+  const isWrong = output.some((value) => value !== MAXIMUM)
+  const outcome = isWrong ? `*The output ${formatValues(output)} is wrong*`
+    : late ? '*A message misses its superstep*' : `*Every vertex ends with the maximum ${MAXIMUM}*`
+  if (late) return `${outcome}, because [${late.from}] reported “done” before its value ${late.message.value} ` +
+    `had reached vertex ${late.message.to}.`
+  if (violated.length > 0) return isWrong ? `${outcome}.` : undefined
   const reload = atMaster.find((e) => e.state.alive === null)
-  if (!reload) return `${outcome}, because each vertex passed every larger value along its edges until all had voted to halt.` +
-    (faults.length > 0 ? ` No rollback was needed, although ${faults.at(-1).text}.` : '')
-  const { phase, superstep, waitingFor } = atMaster[atMaster.indexOf(reload) - 1].state // at the time of the ping
-  const stalled = `${STATUS[phase]?.[0] ?? `Superstep ${superstep}`} stalled without the “done” from ${waitingFor.join(' and ')}`
-  return `${outcome}. ${stalled}, so the job restarted from ` +
-    (reload.state.superstep > 0 ? `the checkpoint before superstep ${reload.state.superstep}.` : 'the input, as it had no checkpoint yet.')
+  if (!reload) return `${outcome}, because each vertex passed every larger value along its edges until all had voted to halt.`
+  const { waitingFor } = atMaster[atMaster.indexOf(reload) - 1].state // at the time of the ping
+  const start = reload.state.superstep > 0 ? `the checkpoint before superstep ${reload.state.superstep}` : 'the input'
+  return `${outcome}, because the master repeated the job from ${start} when it got no “done” from ${waitingFor.join(' and ')}.`
 }

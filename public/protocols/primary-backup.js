@@ -103,45 +103,30 @@ function secondServer(state, { type, client, ticket }, from, ctx) {
   ctx.say(`S2 stores ticket ${ticket} and acknowledges it.`)
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
+// Explains the end of a run. The page adds the faults that changed the *result*.
 function conclusion([alice, bob], run) {
   const { events, lost } = run
   const received = (type) => events.filter((e) => e.kind === 'message' && e.message.type === type)
   const takeover = received('request').find((e) => e.node === 'S2')
   const shared = alice.tickets.find((ticket) => bob.tickets.includes(ticket))
   if (takeover && received('ticket').some((e) => e.from === 'S1' && e.message.ticket === shared))
-    return `*Alice and Bob both have ticket ${shared}*, because [S1] and [S2] each gave it out. ` +
-      '[S2] had taken over, but it did not stop the old primary.'
+    return `*Alice and Bob both have ticket ${shared}*, because [S2] took over without stopping [S1], ` +
+      'so both servers gave it out.'
   if (run.violated.length > 0 || !run.isIdle) return
 
   for (const [client, { tickets }] of Object.entries({ Alice: alice, Bob: bob })) {
     const own = events.filter((e) => e.node === client)
     const requests = own.filter((e) => e.kind === 'command' || (e.kind === 'start' && client === 'Alice'))
-    if (tickets.length > requests.length) {
-      const copy = run.faults.find((f) => f.kind === 'duplicate' && [f.from, f.node, f.message.client].includes(client))
-      return `*${client} receives more tickets than requested*, because ` +
-        `${copy?.text ?? 'both servers answered the same request after a timeout'}. ` +
-        'Nothing detects duplicates, but the two clients share no ticket.'
-    }
+    if (tickets.length > requests.length)
+      return `*${client} gets more tickets than requested*, because one request was answered twice, ` +
+        'and no node detects that.'
     if (tickets.length === requests.length) continue
     const outcome = `*${client} gets no ticket for a request*`
-    const retry = lost.findLast((m) => [m.from, m.node].includes(client) && [m.from, m.node].includes('S2'))
-    const limit = lost.some((m) => m.message.type === 'replicate' && m.message.client === client)
-      ? '[S1] cannot reply without an acknowledgment from [S2].'
-      : 'After a timeout, a client asks [S2] only once.'
-    if (retry) return `${outcome}, because ${retry.text}. ${limit}`
-    if (own.some((e) => e.kind === 'crash'))
-      return `${outcome}, because [${client}] crashed while waiting. The crash canceled the timer for a retry.`
-    return `${outcome}, because requests overlapped. A client has only one timer, so it does not retry each request.`
+    if (own.some((e) => e.kind === 'timer') && lost.some((m) => [client, 'S2'].every((id) => [m.from, m.node].includes(id))))
+      return `${outcome}, because [${client}] timed out and asked [S2] only once, without getting a reply.`
+    return `${outcome}, because [${client}] got no reply and did not ask again.`
   }
-  const fault = run.faults.at(-1)
-  const harmless = fault ? ` Every request got a ticket, although ${fault.text}.` : ''
-  if (!takeover)
-    return `*Every ticket is unique*, because only [S1] gave out tickets, after [S2] had stored each one.${harmless}`
-  const outcome = '*Every ticket is unique*, because [S2] continued from its copy of the counter' +
-    (received('refuse').length > 0 ? ' and refused the old primary.' : '.')
-  if (fault?.step > takeover.step) return outcome + harmless
-  const cause = [...lost, ...run.faults.filter((f) => f.kind === 'delay')].findLast((m) =>
-    m.step < takeover.step && [m.from, m.node, m.message.client].includes(takeover.from))
-  return `${outcome} [S2] took over when [${takeover.from}] timed out${cause ? ` after ${cause.text}` : ''}.`
+  if (!takeover) return '*Every ticket is unique*, because only [S1] gave out tickets, after [S2] had stored each one.'
+  return `*Every ticket is unique*, because [S2] took over when [${takeover.from}] timed out, ` +
+    (received('refuse').length > 0 ? 'and refused the old primary.' : 'and continued from its copy of the counter.')
 }

@@ -88,25 +88,23 @@ function snapshot(state, ctx) {
   ctx.say(`${ctx.self} records its balance of $${state.balance} and sends markers.`)
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
+// Explains the end of a run. The page adds the faults that changed the *result*.
 function conclusion(all, run) {
-  const { events, lost, nodes } = run
-  if (all.some((s) => s.recorded === null || s.recording.length > 0)) {
-    const awaited = lost.find(({ message, node, from }) => message.type === 'marker' &&
+  const { events, nodes } = run
+  if (all.every((s) => s.recorded === null))
+    return run.isIdle ? '*No snapshot is taken*, because [A] never started one.' : undefined
+  const waiting = nodes.find((_, i) => all[i].recorded === null || all[i].recording.length > 0)
+  if (waiting) {
+    const awaited = run.lost.find(({ message, node, from }) => message.type === 'marker' &&
       !events.some((e) => e.kind === 'message' && e.message.type === 'marker' && e.node === node && e.from === from))
-    if (awaited)
-      return `*The snapshot never completes*, because ${awaited.text}. ` +
-        'Every bank needs a marker on each incoming channel, and no marker is sent again.'
-    if (all.every((s) => s.recorded === null) && run.faults.some((f) => f.kind === 'crash' && f.node === 'A'))
-      return '*No snapshot is taken*, because [A] crashed before it started one. A crash cancels its timer.'
-    return
+    return awaited && `*The snapshot never completes*, because [${awaited.node}] needs a marker from [${awaited.from}], ` +
+      'and no marker is sent again.'
   }
   const sum = (field) => all.reduce((total, s) => total + s[field], 0)
   const total = sum('recorded') + sum('inChannels')
   // On each channel, the transfers sent before the marker must be those that arrive before it.
   for (const from of nodes) {
     const to = NEXT_BANK[from]
-    const isTransfer = (e) => e.from === from && e.message.type === 'transfer'
     const own = events.filter((e) => e.node === from && e.state?.recorded === null)
     const sent = own.filter((e, i) => e.state.balance < (own[i - 1]?.state.balance ?? 100)).length
     const arrivals = events.filter((e) => e.kind === 'message' && e.from === from && e.node === to)
@@ -114,15 +112,10 @@ function conclusion(all, run) {
     if (arrived === sent) continue
     const outcome = total === 300 ? '*The snapshot has $300 only by chance*'
       : `*The snapshot counts $${total} instead of $300*`
-    const fault = (arrived > sent ? run.faults.filter((f) => f.kind === 'duplicate') : lost).find(isTransfer)
-    if (fault) return `${outcome}, because ${fault.text}. The algorithm needs every message to arrive exactly once.`
-    return arrived > sent
-      ? `${outcome}, because a transfer from [${from}] to [${to}] overtook the marker. Both banks count that money.`
-      : `${outcome}, because the marker from [${from}] to [${to}] overtook a transfer. Neither bank counts that money.`
+    return `${outcome}, because [${from}] sent ${sent} transfer${sent === 1 ? '' : 's'} before its marker, ` +
+      `but [${to}] received ${arrived} before that marker.`
   }
   if (total !== 300) return
-  const fault = run.faults.at(-1)
-  return `*The snapshot counts all $300*: $${sum('recorded')} in the banks and $${sum('inChannels')} in channels. ` +
-    (fault ? `Although ${fault.text}, each` : 'Each') +
-    ' marker arrived after the transfers sent before it, and before all later ones.'
+  return '*The snapshot counts all $300*, because each marker separated the earlier transfers from the later ones: ' +
+    `$${sum('recorded')} in banks, $${sum('inChannels')} in channels.`
 }

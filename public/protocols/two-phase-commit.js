@@ -135,72 +135,36 @@ function viewParticipant({ decision, vote, blocked }, customer) {
   }
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
+// Explains the end of a run. The page adds the faults that changed the *result*.
 function conclusion(all, run) {
-  const { events, lost, formatNodes } = run
+  const { events, formatNodes } = run
   const stateOf = (node) => all[run.nodes.indexOf(node)]
   const decisionAt = (node) => events.find((e) => e.node === node && e.state?.decision)
   const { decision } = stateOf('C')
   const forgetful = PARTICIPANTS.find((p) =>
     decisionAt(p)?.kind === 'recover' && events.some((e) => e.node === p && e.state?.vote === 'yes'))
   if (forgetful && decision === 'commit')
-    return `*The nodes disagree*: [C] commits, but [${forgetful}] aborts. ` +
-      `[${forgetful}] voted yes and forgot that vote in its crash, because the vote is not durable.`
+    return `*The nodes disagree*, because the vote is not durable, so [${forgetful}] forgot its yes vote ` +
+      'and aborted while [C] committed.'
   if (run.violated.length > 0 || !run.isIdle) return
 
   const blocked = PARTICIPANTS.filter((p) => stateOf(p).blocked)
-  const [are, they] = blocked.length > 1 ? ['are', 'they'] : ['is', 'it']
-  const areBlocked = `*${formatNodes(blocked)} ${are} blocked*`
-  if (!decision && run.crashed.includes('C')) {
-    if (blocked.length === 0)
-      return '*The coordinator crashed before it decided*, so nothing commits. ' +
-        'No participant is blocked, because no running participant has a stored yes vote.'
-    return `${areBlocked}, because the coordinator [C] crashed before it decided. ` +
-      `After voting yes, ${they} can neither commit nor abort until [C] recovers.`
-  }
-  const missed = lost.findLast((m) => m.message.type === decision && blocked.includes(m.node))
-  if (missed)
-    return `${areBlocked} after voting yes, because the decision never arrived: ${missed.text}. ` +
-      `The transaction ${decision}s at [C], but a blocked participant asks [C] only once.`
-  const decided = decisionAt('C')
-  if (!decided || blocked.length > 0) return
+  if (blocked.length > 0)
+    return `*${formatNodes(blocked)} ${blocked.length > 1 ? 'are' : 'is'} blocked*, because ` +
+      (decision ? `the decision to ${decision} never arrived` : '[C] never decided') +
+      ', and after voting yes a participant can neither commit nor abort alone.'
+  if (!decision) return '*Nothing commits*, because [C] never decided.'
 
-  const absent = PARTICIPANTS.find((p) => !stateOf(p).decision)
-  const absence = absent && `[${absent}] is down and does not know this yet, but when it recovers, it will ` +
-    (stateOf(absent).vote === 'yes' ? 'find its yes vote on disk and ask [C].' : 'find no vote on disk and abort.')
-  if (decided.kind === 'recover')
-    return '*The transaction aborts*, because [C] crashed before it decided and found no decision on its disk. ' +
-      (absence ?? (events.some((e) => e.state?.blocked && e.step < decided.step)
-        ? 'A participant that had voted yes was blocked until [C] recovered.'
-        : 'Aborting is safe, because no participant can have committed.'))
-  if (decided.kind === 'timer') {
-    const [late] = decided.state.waitingFor
-    const concerns = (m) => m.step < decided.step && [m.from, m.node].includes(late) &&
-      ['prepare', 'yes', 'no'].includes(m.message?.type)
-    const cause = lost.find(concerns) ?? run.faults.find((f) => f.kind === 'delay' && concerns(f)) ??
-      run.faults.find((f) => f.kind === 'crash' && f.node === late && !stateOf(late).vote)
-    const isUnanimous = PARTICIPANTS.every((p) => stateOf(p).vote === 'yes')
-    return `*The transaction aborts${absent ? '' : ' everywhere'}*` +
-      (isUnanimous ? ', although every participant voted yes. ' : '. ') +
-      `[C] needs every vote to commit, and it timed out without the vote of [${late}]` +
-      (cause ? `, because ${cause.text}.` : ', which took too long.')
-  }
-  const outcome = decision === 'commit'
+  const decided = decisionAt('C')
+  if (decided.kind === 'recover') return '*The transaction aborts*, because [C] found no decision on its disk.'
+  if (decided.kind === 'timer')
+    return '*The transaction aborts*, because [C] needs every vote to commit, ' +
+      `and it timed out without the vote of ${formatNodes(decided.state.waitingFor)}.`
+  const absent = PARTICIPANTS.filter((p) => !stateOf(p).decision)
+  if (absent.length > 0)
+    return `*The decision to ${decision} does not reach ${formatNodes(absent)}*, because [C] has stored ` +
+      'the decision, but does not wait for acknowledgments.'
+  return decision === 'commit'
     ? '*The transaction commits*, because every participant voted yes.'
     : `*The transaction aborts*, because [${decided.from}] voted no.`
-  if (absence) return `${outcome} ${absence}`
-  const resent = lost.findLast((m) => m.message.type === decision && decisionAt(m.node)?.step > m.step &&
-    decisionAt(m.node).from === 'C')
-  if (resent) return `${outcome} Although ${resent.text}, [C] sent its stored decision again.`
-  const fault = run.faults.at(-1)
-  if (!fault) return outcome
-  const reason = {
-    crash: fault.step > decisionAt(fault.node)?.step ? `it had already ${fault.node === 'C' ? 'sent' : 'stored'} the decision`
-      : 'it recovered and reached the same decision',
-    duplicate: 'a repeated message changes no vote or decision',
-    delay: fault.message?.type === decision ? 'the decision stays the same whenever it arrives'
-      : '[C] still decided before its timeout',
-  }[fault.kind] ?? (decision === 'abort' && fault.message?.type !== 'abort' ? 'one no vote is enough to abort'
-    : 'every node still reached the same decision')
-  return `${outcome} Although ${fault.text}, ${reason}.`
 }

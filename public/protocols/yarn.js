@@ -165,7 +165,7 @@ function heartbeat(state, id, ctx) {
 
 function viewNode(state, id) {
   if (id === 'RM') return { role: 'Resource manager', group: 'masters', fields: Object.fromEntries(NODES.map((node) =>
-    [`Free on ${node}`, state.lostNodes.includes(node) ? 'lost' : formatSize(freeOn(node, allocatedOn(node, state)))])) }
+    [`Free on ${node}`, state.lostNodes.includes(node) ? 'none (lost)' : formatSize(freeOn(node, allocatedOn(node, state)))])) }
   if (state.tasks) return { role: 'Application master', group: 'masters', fields: Object.fromEntries(
     Object.entries(state.tasks).map(([task, { status, node }]) =>
       [`${task} (${TASKS[task].cpus} CPUs)`, node ? `${status === 'finished' ? 'done' : 'runs'} on ${node}` : `prefers ${TASKS[task].prefers}`])) }
@@ -176,25 +176,25 @@ function viewNode(state, id) {
     fields: { Runs: running.map(({ task }) => task).join(', ') || 'none', CPUs: used } }
 }
 
-// Explains the end of a run. If it returns nothing, the page writes the text.
-function conclusion([hadoop, { containers, lostNodes }, mpi], { events, faults, lost, isIdle, formatNodes }) {
+// Explains the end of a run. The page adds the faults that changed the *result*.
+function conclusion([hadoop, { containers, lostNodes }, mpi], { events, isIdle, formatNodes }) {
   const overload = events.find((e) => e.state?.launched && isOverloaded(e.node, e.state))
-  if (overload) return `*[${overload.node}] was overloaded*, because [RM] granted a container for ${overload.message.task} ` +
-    'there although other containers were using the resources.'
+  if (overload) return `*[${overload.node}] was overloaded*, because the faulty [RM] granted ${overload.message.task} ` +
+    `resources on [${overload.node}] that were already in use.`
   if (!isIdle) return
   const tasks = Object.entries({ ...hadoop.tasks, ...mpi.tasks })
   const [open] = tasks.find(([, { status }]) => status !== 'finished') ?? []
   if (open) {
-    const cause = containers.some((c) => c.task === open && c.status === 'waiting')
-      ? `[RM] has marked ${formatNodes(lostNodes)} as lost and has no other space`
-      : (lost.findLast((m) => m.message.task === open) ?? faults.findLast((f) => f.kind === 'crash'))?.text
-    return cause && `*[${TASKS[open].app}] never sees task ${open} finish*, because ${cause}.`
+    const status = containers.findLast((c) => c.task === open)?.status
+    const reason = !status ? `[RM] never got a request for ${open}`
+      : status === 'waiting' ? `[RM] has marked ${formatNodes(lostNodes)} as lost and has no other space`
+      : `[RM] granted a container, but no report of its end reached [${TASKS[open].app}]`
+    return `*[${TASKS[open].app}] never sees task ${open} finish*, because ${reason}.`
   }
+  const outcome = '*All three tasks finish*, because '
   const [again, { node } = {}] = tasks.find(([, { attempt }]) => attempt > 1) ?? []
-  const fault = faults.findLast((f) => f.kind !== 'duplicate' && (!f.message || f.message.task === again)) ?? faults.at(-1)
-  const outcome = `*All three tasks finish*${fault ? `, although ${fault.text}` : ''}. `
-  if (again) return `${outcome}[RM] reported the container of ${again} as lost, so [${TASKS[again].app}] requested another and got [${node}].`
+  if (again) return `${outcome}[${TASKS[again].app}] ran ${again} again on [${node}] when [RM] reported its container as lost.`
   return outcome + (tasks.every(([task, state]) => state.node === TASKS[task].prefers)
-    ? 'Each ran on its preferred machine, because the requests told [RM] these preferences.'
-    : '[RM] could not use every preferred machine, so it granted another.')
+    ? '[RM] granted each task a container on its preferred machine.'
+    : '[RM] granted another machine where it could not use the preferred one.')
 }

@@ -139,6 +139,8 @@ export interface LabCommand {
 export interface StuckRunRepairButton {
   /** The question that the repair answers. */
   readonly question: string
+  /** The ID or the kind of the outcome value that answers the question. */
+  readonly measure: string
   readonly label: string
   run(): void
 }

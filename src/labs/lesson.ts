@@ -13,7 +13,17 @@ export type SuggestedLessonExperiment = {
   readonly label: string
   /** Needed unless the conclusion of the new run answers the question. */
   readonly answer?: string
-} & ({ readonly path: string } | { run(): void })
+} & (
+  | { readonly path: string }
+  | {
+      run(): void
+      /**
+       * The ID or the kind of the outcome value that answers the question. The conclusion starts with that value.
+       * Undefined for an open question, or if the button changes no run.
+       */
+      readonly measure: string | undefined
+    }
+)
 
 /** The texts that accompany a run: its subject, shown at the start, and its summary, shown at the end. */
 export interface Lesson {
@@ -36,6 +46,7 @@ export interface Lesson {
 export interface SerializableLesson extends Omit<Lesson, 'suggestion'> {
   readonly suggestion: Pick<SuggestedLessonExperiment, 'question' | 'label' | 'answer'> & {
     readonly path?: string
+    readonly measure?: string
     /** Runs the scenario again with these `config` values. `setting` names the change in the Undo button. */
     readonly rerun?: { readonly setting: string; readonly config: object }
   }

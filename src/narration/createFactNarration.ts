@@ -5,7 +5,6 @@ import type { World } from '../engine/kernel/world.ts'
 import type { StepExplanation, StepTimelineAnnotation } from '../engine/record/stepNote.ts'
 import type { FactNarrator, LabProtocol, ProtocolNarration } from '../engine/run/protocol.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { withUnnamedChanges } from './causes/causeSentences.ts'
 import { guardStory } from './story/guardStory.ts'
 import type { LabStory } from './story/labStory.ts'
 
@@ -62,13 +61,9 @@ export function withNarration<S, M, T, C, Input extends Scenario>(
 ): LabProtocol<S, M, T, C, Input> & { readonly story?: LabStory } {
   // The cast is safe, because a story is given only runs of its own lab.
   const own = story as LabStory | undefined
-  const completed: LabStory | undefined = own && {
-    ...own,
-    conclude: (run) => withUnnamedChanges(run, own.conclude(run)),
-  }
   return {
     ...protocol,
-    story: completed && 'document' in globalThis ? guardStory(completed) : completed,
+    story: own && 'document' in globalThis ? guardStory(own) : own,
     narration,
     progress: { ...protocol.progress, ...(stuck && { stuck }), ...(userCodeFailure && { userCodeFailure }) },
   }

@@ -33,14 +33,3 @@ export const conditionInSentence = (text: string): SentenceSegment => ({ conditi
 /** Joins items as "a, b and c". */
 export const joinSentences = (items: readonly Sentence[]): Sentence =>
   items.flatMap((item, i) => (i === 0 ? item : [i === items.length - 1 ? ' and ' : ', ', ...item]))
-
-/** Returns the first sentence with its period, and the remaining sentences. */
-export function splitAfterFirstSentence(says: Sentence): [first: Sentence, rest: Sentence] {
-  const last = says.findIndex((part) => typeof part === 'string' && /\.( |$)/.test(part))
-  if (last < 0) return [says, []]
-  const [end = '', start = ''] = (says[last] as string).split(/(?<=\.) (.*)/s)
-  return [
-    [...says.slice(0, last), end],
-    [start, ...says.slice(last + 1)],
-  ]
-}

@@ -71,6 +71,7 @@ const MAPREDUCE: Reasons = {
   tick: 'The master checks its workers periodically, to detect crashes and stragglers.',
   datanodeTick: 'The namenode checks periodically for dead datanodes and missing replicas.',
   beat: 'Datanodes send heartbeats, so that the namenode can detect a failure.',
+  heartbeat: 'A datanode sends heartbeats even if its worker gets no ping, because it is a separate process.',
   mapped: 'The map task has read its input split and applied the map function to it.',
   worked: 'The task had all its input, and has now finished computing.',
   silence: '@ has heard nothing from the master for too long.',

@@ -1,7 +1,8 @@
 import type { Page } from '@playwright/test'
 import { omitEndOfScript } from '../../src/engine/scenario/scenario.ts'
-import { describeOutcomeWithoutChange } from '../../src/narration/causes/causeSentences.ts'
+import { buildOutcomeTable } from '../../src/narration/causes/outcomeTable.ts'
 import { withExperiments } from '../../src/narration/causes/runExperiments.ts'
+import { concludeRun } from '../../src/narration/story/concludeRun.ts'
 import { rectCenter, rectContains } from '../../src/scene/graphics/geometry.ts'
 import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
@@ -49,6 +50,20 @@ async function followKeySteps(page: Page, model: RunModel, firstStep: number) {
   await expect(plainNarration(page)).toHaveText(conclusion)
 }
 
+function tableOf({ protocol, finishedRun }: RunModel) {
+  const tested = withExperiments(protocol, finishedRun)
+  return buildOutcomeTable(
+    tested,
+    concludeRun(protocol, tested).statements.map(({ value }) => value.id),
+  )
+}
+
+async function expectComparedRuns(page: Page, count: number) {
+  await outcome.compareRuns(page).click()
+  await expect(outcome.showRunButtons(page.getByRole('dialog'))).toHaveCount(count)
+  await page.keyboard.press('Escape')
+}
+
 async function openScenarioFile(page: Page, scenario: { title: string }) {
   await open(page, '#/')
   const file = { name: 'stored.json', mimeType: 'application/json', buffer: Buffer.from(JSON.stringify(scenario)) }
@@ -67,25 +82,15 @@ test('a crash in join(50) gets key steps and a conclusion, and one click leads b
   await expect(outcome.whatIfStrip(page)).toHaveCount(0)
 })
 
-test('a long conclusion keeps its cause in the headline, and its second sentence moves to the card', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 1366, height: 768 })
+test('a phone shows the whole conclusion, and its table on the next screen', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
   const { changed } = await crashNode58DuringJoin(page)
   await page.keyboard.press('End')
-  const { conclusion } = changed.explanation
-  const [headline, detail] = conclusion.split(/(?<=\.) /)
-  await expect(page.getByTestId('narration')).toHaveText(headline)
-  await expect(page.locator('[data-summary=outcome]')).toContainText(detail)
-  await expect(plainNarration(page)).toHaveText(conclusion)
-
-  await page.emulateMedia({ media: 'print' })
-  await expect(page.getByTestId('narration')).toHaveText(conclusion)
-  await page.emulateMedia({ media: 'screen' })
-
-  // A phone folds the card, so the headline has both sentences.
-  await page.setViewportSize({ width: 390, height: 844 })
-  await expect(page.getByTestId('narration')).toHaveText(conclusion)
+  await expect(page.getByTestId('narration')).toHaveText(changed.explanation.conclusion)
+  await expect(outcome.rows(page)).toHaveCount(0)
+  await outcome.compareRuns(page).click()
+  await expect(outcome.rows(page)).toHaveCount(tableOf(changed).rows.length)
+  await expectNoViolations(page, 'the whole table of an outcome')
 })
 
 test('an outcome about an earlier read shows that read, and one click shows the end', async ({ page }) => {
@@ -110,17 +115,19 @@ test('a lesson whose reads name their replicas can run with a single leader', as
   await expect(outcome.whatIfStrip(page)).toContainText('leader')
 })
 
-test('the outcome compares facts with the original run, marks their evidence, and is accessible', async ({ page }) => {
-  const { lesson, changed } = await crashNode58DuringJoin(page)
+test('the outcome compares values with the repeated run, marks their evidence, and is accessible', async ({ page }) => {
+  const { changed } = await crashNode58DuringJoin(page)
   await pressTo(page, 'End', changed.lastStep)
-  const { story } = changed.protocol
-  const before = story.measure(lesson.finishedRun)
-  const facts = story.measure(changed.finishedRun)
-  await expect(outcome.comparedFacts(page)).toHaveCount(facts.length)
-  for (const { label, value } of facts) {
-    const row = outcome.comparedFacts(page).filter({ has: page.getByRole('rowheader', { name: label, exact: true }) })
-    await expect(row.getByRole('cell')).toHaveText([before.find((fact) => fact.label === label).value, value])
+  const { rows } = tableOf(changed)
+  const facts = rows.filter(({ note }) => note)
+  await expect(outcome.rows(page)).toHaveCount(5)
+  for (const [i, { label, text, cells }] of rows.slice(0, 5).entries()) {
+    await expect(outcome.rows(page).nth(i).getByRole('rowheader')).toContainText(label)
+    await expect(outcome.rows(page).nth(i).getByRole('cell')).toHaveText([text, cells[0] ?? 'same'])
   }
+  await outcome.showAll(page).click()
+  await expect(outcome.rows(page.getByRole('dialog'))).toHaveCount(rows.length)
+  await page.keyboard.press('Escape')
 
   await test.step('the note of the first fact points to the crashed node', async () => {
     expect(facts[0].evidence).toEqual([58])
@@ -155,23 +162,23 @@ test('the outcome compares facts with the original run, marks their evidence, an
     await outcome.suggestion(page).click()
     await expect(outcome.whatIfStrip(page)).toContainText(question)
     await pressTo(page, 'End', await lastStep(page))
-    await expect(outcome.comparedFacts(page).and(page.locator('[data-unchanged]'))).toHaveCount(3)
+    await expect(outcome.rows(page).first()).toContainText(/Ring\s*Closed/)
     await expect(plainNarration(page)).not.toHaveText(changed.explanation.conclusion)
     await expect(outcome.whatIfStrip(page)).toContainText(question)
   })
 })
 
-test('the outcome lists each experiment, a click compares its run, and Back returns', async ({ page }) => {
+test('a column of the outcome opens its run beside the user’s run, and Back returns', async ({ page }) => {
   const { changed } = await crashNode58DuringJoin(page)
   await pressTo(page, 'End', changed.lastStep)
-  const [experiment] = withExperiments(changed.protocol, changed.finishedRun).experiments
-  await expect(outcome.experiments(page)).toContainText([describeOutcomeWithoutChange(experiment)])
+  const [{ label, cells }] = tableOf(changed).rows
+  await expect(page.getByRole('columnheader')).toHaveText(outcome.columnsAfterCrashOf58)
   await expect(page.locator('[aria-busy=true]')).toHaveCount(0)
 
-  await outcome.experiments(page).click()
+  await outcome.showRunButtons(page).click()
   await expect(page).toHaveURL(/versus/)
   await expect(page.locator('[data-differs="58"]').first()).toBeVisible()
-  await expect(outcome.whatIfStrip(page)).toContainText(describeOutcomeWithoutChange(experiment))
+  await expect(outcome.whatIfStrip(page)).toContainText(`${label}: ${cells[0]}`)
   await outcome.backToOwnRun(page).click()
   await expectStep(page, changed.lastStep)
   await expect(plainNarration(page)).toHaveText(changed.explanation.conclusion)
@@ -184,7 +191,7 @@ test('a what-if at a question shows its outcome in place of the choices, and the
   await common.crashItem(page).click()
   await expect(question.choices(page)).toHaveCount(0)
   await page.keyboard.press('End')
-  await expect(outcome.experiments(page)).toHaveCount(1)
+  await expectComparedRuns(page, 1)
   await outcome.backToLecture(page).click()
   await expect(question.choices(page).first()).toBeVisible()
 })
@@ -196,7 +203,7 @@ test('a crash at the end of a stop’s own run also shows its outcome in place o
   await common.crashItem(page).click()
   await expect(question.choices(page)).toHaveCount(0)
   await page.keyboard.press('End')
-  await expect(outcome.experiments(page)).toHaveCount(2)
+  await expectComparedRuns(page, 2)
 })
 
 test('a read that is dropped in a lecture is lost, and the script’s later crash is left out', async ({ page }) => {
@@ -212,7 +219,7 @@ test('a read that is dropped in a lecture is lost, and the script’s later cras
   await expectStep(page, delivery)
   await pressTo(page, 'End', changed.lastStep)
   await expect(plainNarration(page)).toHaveText(changed.explanation.conclusion)
-  await expect(outcome.experiments(page)).toHaveCount(1)
+  await expectComparedRuns(page, 1)
 
   await expect(page).toHaveURL(new RegExp(`/${changed.lastStep}/`))
   await page.reload()

@@ -1,14 +1,17 @@
 // Built-in lessons with a user's changes, explained as the page explains a branch or an edit.
 import fc from 'fast-check'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
+import { remapUserActionsByEventName } from '../../src/engine/run/realignActions.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
+import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import { actionsBeforeStep, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
-import { listAffectedSteps } from '../../src/narration/causes/experimentEvidence.ts'
-import { describeOutcome, withExperiments } from '../../src/narration/causes/runExperiments.ts'
-import { getLoadedProtocol } from '../../src/narration/registry.ts'
+import { measureOutcome } from '../../src/narration/causes/measureOutcome.ts'
+import { withExperiments } from '../../src/narration/causes/runExperiments.ts'
+import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
+import { concludeRun, countWords, MAX_CONCLUSION_WORDS } from '../../src/narration/story/concludeRun.ts'
 import { explainFinishedRun } from '../../src/narration/story/explainRun.ts'
 import { createFinishedRun } from '../../src/narration/story/finishedRun.ts'
-import { concludeRun } from '../../src/narration/story/tellStory.ts'
+import { areSameValue, findOutcomeValue, formatReading } from '../../src/narration/story/outcome.ts'
 import { publicScenario, read, recorded, withPublicFiles } from './scenarios.ts'
 
 /**
@@ -36,11 +39,13 @@ export function changeLesson(name, { config, actions = [], edit, continues = tru
   // Many tests need only the recording, so the experiments wait until a test reads their results.
   let tested: ReturnType<typeof withExperiments> | undefined
   const testedRun = () => (tested ??= withExperiments(protocol, untested))
-  const concluded = () => concludeRun(protocol, testedRun())
+  let conclusion: ReturnType<typeof concludeRun>
+  const concluded = () => (conclusion ??= concludeRun(protocol, testedRun()))
   return {
     recording,
     scenario,
-    get run() {
+    run: untested,
+    get tested() {
       return testedRun()
     },
     get kind() {
@@ -52,24 +57,30 @@ export function changeLesson(name, { config, actions = [], edit, continues = tru
     get show() {
       return concluded().show
     },
-    get claims() {
-      return concluded().claims ?? []
+    get statements() {
+      return concluded().statements
     },
     get conclusion() {
       return sentenceToText(concluded().says)
     },
-    /** The lab's own sentences, without those that name further changes. */
-    get labConclusion() {
-      return sentenceToText(concluded().saysOfLab ?? concluded().says)
+    /** Returns the conclusion for a user who has asked about a value. */
+    answer: (measure) => sentenceToText(concludeRun(protocol, testedRun(), measure).says),
+    /** Returns a value as the table shows it. */
+    reading(measure) {
+      const value = findOutcomeValue(testedRun().outcome, measure)
+      return value && formatReading(value.reading)
+    },
+    get causes() {
+      return explainFinishedRun(protocol, testedRun()).causes
     },
     get keySteps() {
       return explainFinishedRun(protocol, testedRun()).keySteps
     },
-    get measures() {
-      return protocol.story.measure(testedRun())
+    get outcome() {
+      return testedRun().outcome
     },
     get suggestion() {
-      return protocol.story.suggest?.(testedRun())
+      return protocol.story.suggest?.(untested)
     },
     /** The result that `run FILE` prints, from a separate simulation. */
     get result() {
@@ -133,17 +144,39 @@ function faultAt(frame, kind, target) {
   return message === undefined ? undefined : { do: kind, message, ...(kind === 'delay' && { ms: 50 + target }) }
 }
 
+/** "Show this run" opens a column's scenario through a link, which validates it and looks its events up by name. */
+function findFlawOfRepetition({ scenario, recording }) {
+  const protocol = getLoadedProtocol(scenario.lab)
+  const actions = JSON.stringify(scenario.actions)
+  if (!validateScenario(toScenarioDocument(scenario), scenarioFormats).ok) return `an invalid repetition: ${actions}`
+  const opened = remapUserActionsByEventName(protocol, scenario).scenario
+  const eventsOf = ({ steps }) =>
+    steps.map(({ kind, node, messageId, time_us }) => [kind, node, messageId, time_us]).join()
+  return (
+    opened !== scenario &&
+    eventsOf(recorded(protocol, opened)) !== eventsOf(recording) &&
+    `a repetition that opens as another run: ${actions}`
+  )
+}
+
 /** Returns what is wrong with the form of an explanation. Each lab's test checks its facts. */
-export function findFlawsOfExplanation({ conclusion, labConclusion = conclusion, keySteps, measures, run }) {
-  const texts = [conclusion, ...keySteps.flatMap(({ label, headline }) => [label, headline])]
-  const outcomeAndCause = labConclusion.replace(/ Simplification: [^.]{1,120}\.$/, '')
-  const sentences = outcomeAndCause.split(/(?<=[.!?])\s+(?=\p{Lu})/u)
+export function findFlawsOfExplanation({ conclusion, kind, keySteps, outcome, run, tested }) {
+  const labels = outcome.map(({ label }) => label)
+  const texts = [
+    conclusion,
+    ...keySteps.flatMap(({ label, headline }) => [label, headline]),
+    ...outcome.flatMap(({ label, reading }) => [label, formatReading(reading)]),
+  ]
   return [
-    sentences.length > 2 && `more than two sentences: ${conclusion}`,
     !/[.]$/.test(conclusion) && `no final period: ${conclusion}`,
-    outcomeAndCause.length > 260 && `too long: ${conclusion}`,
-    /No invariant was violated|messages? (was|were) lost\.$|^In this run/.test(conclusion) && `a tally: ${conclusion}`,
-    measures.length === 0 && 'no facts to compare',
+    kind !== 'userCodeFailed' && countWords([conclusion]) > MAX_CONCLUSION_WORDS && `too long: ${conclusion}`,
+    /No invariant was violated|^In this run/.test(conclusion) && `a tally: ${conclusion}`,
+    /no harm|not change the outcome|with or without|\b(?:Although|Despite|Without the)\b/.test(conclusion) &&
+      `a claim that belongs in the table: ${conclusion}`,
+    outcome.every(({ isDetail }) => isDetail) && 'no values to compare',
+    new Set(labels).size < labels.length && `repeated labels: ${labels}`,
+    new Set(outcome.map(({ id }) => id)).size < outcome.length && 'repeated IDs',
+    ...tested.experiments.map(({ repeated }) => findFlawOfRepetition(repeated)),
     run.recording.length > 0 && keySteps.length < 2 && 'fewer than two key steps',
     ...texts.map(
       (text) => /undefined|\bnull\b|NaN|Infinity|\[object|^Step \d| {2}|^$/.test(text) && `malformed: ${text}`,
@@ -151,35 +184,40 @@ export function findFlawsOfExplanation({ conclusion, labConclusion = conclusion,
   ].filter(Boolean)
 }
 
-/** Returns the claims of a conclusion that its experiments or its run do not support, and the causes that it omits. */
-export function findUnsupportedClaims({ run, claims, conclusion }) {
-  const protocol = getLoadedProtocol(run.scenario.lab)
-  const outcomeOf = (other) =>
-    describeOutcome(protocol, other)
-      .map(({ says }) => says)
-      .sort()
-      .join('\n')
-  const isConcluded =
-    !['userCodeFailed'].includes(concludeRun(protocol, run).kind) && !concludeRun(protocol, run).awaitsUser
-  const flaws = run.experiments.flatMap((experiment) => {
-    const { change, matters, repeated } = experiment
-    const name = sentenceToText(change.name)
-    const own = claims.filter((claim) => claim.change === change)
-    const node = change.action?.message === undefined ? change.action?.node : undefined
-    return [
-      matters === (outcomeOf(run) === outcomeOf(repeated)) && `${name}: the verdict contradicts the repeated run`,
-      matters && isConcluded && own.length === 0 && `${name} matters, but is not named`,
-      own.some((claim) => claim.matters !== matters) && `${name}: the claim contradicts the experiment`,
-      matters &&
-        own.length > 0 &&
-        node !== undefined &&
-        node !== 'all' &&
-        !conclusion.toLowerCase().includes(String(node).toLowerCase()) &&
-        !conclusion.includes({ lb: 'load balancer', db: 'database' }[String(node)] ?? String(node)) &&
-        `${name} is claimed, but its node is not in the text`,
-      own.some(({ mechanism }) => mechanism && !listAffectedSteps(run, experiment).includes(mechanism)) &&
-        `${name}: the mechanism also happens without the change`,
-    ]
+/** The words in which a sentence could name a fault or a recovery, with the actions that could justify them. */
+const FAULT_WORDS = [
+  [/crashed|crash of|\b(?:is|are|was|were|went) down\b|\brestarted\b/, ['crash', 'failPart', 'failMaster']],
+  [/\brecovered\b|recovery of/, ['recover']],
+  [/(?:network|the) partition\b(?! \d)|network was partitioned|cut off|\bisolated\b/, ['partition', 'heal']],
+  [/(?:messages?|reply|request|ack)\b[^.,]* (?:was|were) (?:lost|dropped)|lost (?:message|reply)|loss of/, ['drop']],
+  [/delayed|delay of/, ['delay']],
+  [/duplicated|duplicate of/, ['duplicate']],
+] as const
+
+/**
+ * Returns the faults that a conclusion names although they have not altered the value that their sentence is about. It
+ * reads the text and measures the repeated runs again, so it also finds a story that names a fault by itself.
+ */
+export function findUnsupportedClaims({ tested, statements }) {
+  const protocol = getLoadedProtocol(tested.run.scenario.lab)
+  return statements.flatMap(({ value, says }) => {
+    const text = sentenceToText(says)
+    const altering = tested.experiments
+      .filter(
+        ({ repeated }) =>
+          !areSameValue(
+            value,
+            measureOutcome(protocol, repeated).find(({ id }) => id === value.id),
+          ),
+      )
+      .flatMap(({ changes }) => changes.flatMap(({ action }) => action ?? []))
+    const unsupportedWords = FAULT_WORDS.filter(
+      ([words, verbs]) => words.test(text) && !altering.some((action) => verbs.some((verb) => verb === action.do)),
+    ).map(([words]) => words.exec(text)[0])
+    const crashed = altering.filter((action) => action.do === 'crash').map(({ node }) => String(node))
+    const unsupportedNodes = [...text.matchAll(/(\w*\d) (?:crashed|is down|was down)/g)]
+      .filter(([, node]) => !crashed.includes(node) && !altering.some((action) => action.do.startsWith('fail')))
+      .map(([words]) => words)
+    return [...unsupportedWords, ...unsupportedNodes].map((words) => `“${words}” has not altered ${value.id}: ${text}`)
   })
-  return flaws.filter(Boolean).map((flaw) => `${flaw}: ${conclusion}`)
 }

@@ -8,14 +8,18 @@ const opened = () => mainSession.getState().opened
 const recordingEnds = () => vi.waitFor(() => expect(opened().isRecording).toBe(false), { timeout: 60_000 })
 
 /** Presses the button of a scenario's summary. Returns a function that reads a fact of the run that follows. */
-export async function factsAfterSuggestion({ byScenario }: LabLessons, name: string) {
+export async function factsAfterSuggestion(
+  { byScenario }: LabLessons,
+  name: string,
+  press = (suggestion) => suggestion.run?.(),
+) {
   // Moving to a step cancels the animation frame, and Node.js has no such function.
   vi.stubGlobal('cancelAnimationFrame', () => {})
   await mainSession.getState().open(publicScenario(name), { builtIn: name }, { cursor: 100_000 })
   await recordingEnds()
   const before = opened().recording
   const { suggestion } = byScenario[name]
-  if ('run' in suggestion) suggestion.run()
+  press(suggestion)
   await recordingEnds()
   const { protocol, recording, length } = opened()
   expect(recording === before, 'the run is unchanged').toBe(false)

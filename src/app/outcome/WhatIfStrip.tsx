@@ -1,9 +1,10 @@
 import { useMemo } from 'react'
 import { hasEditedCode } from '../../narration/story/editDescription.ts'
+import { isBlankScenarioName } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useIsStudying, useLectureTask } from '../../store/presentedStop.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { isInLecture, returnToLectureScreen, useLecture } from '../lecture/lectureStore.ts'
 import { discardSettingChanges } from '../presenter/settingChanges.ts'
@@ -22,18 +23,21 @@ export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
   const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened?.recording, opened?.isRecording]) // oxlint-disable-line react-hooks/exhaustive-deps
   if (task !== undefined || (asked === undefined && changes === undefined)) return null
   const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? (opened && findLessonToReturnTo(opened))
+  // The user's own run takes the place of the lesson.
+  const isFromBlank = !isLecture && !asked?.lessonPath && opened && isBlankScenarioName(builtInScenarioNameOf(opened))
   const goBack = () => {
     forgetAskedQuestion()
     if (discardSettingChanges()) return
     if (isLecture) returnToLectureScreen()
     else if (asked?.lessonPath !== undefined) navigateToPath(asked.lessonPath)
+    else if (isFromBlank && asked) mainSession.getState().undo()
     else if (opened !== undefined) returnToOriginalRun(opened)
   }
   return (
     <ReturnStrip
       label={asked ? 'Try this' : 'What if'}
       text={asked?.question ?? changes}
-      destination={`the ${isLecture ? lectureNoun : hasLesson ? 'lesson' : 'original run'}`}
+      destination={isFromBlank ? 'your run' : `the ${isLecture ? lectureNoun : hasLesson ? 'lesson' : 'original run'}`}
       onBack={goBack}
     >
       {/* A run gives the answer at its end. A page has no end. */}

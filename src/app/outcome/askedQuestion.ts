@@ -1,19 +1,9 @@
-import { create } from 'zustand'
 import type { SuggestedLessonExperiment } from '../../labs/lesson.ts'
+import { type AskedQuestion, questionTargetOf, useQuestionStore } from '../../store/session/askedQuestion.ts'
 import { mainSession, useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
 import { useView } from '../../store/view.ts'
 import { navigateToPath } from '../routing/openPath.ts'
-
-/** The question of a "Try this" button. It stays on screen while the run or page that answers it is shown. */
-interface AskedQuestion extends Pick<SuggestedLessonExperiment, 'question' | 'answer'> {
-  /** The name of the scenario or page that the button opened, or the time of the change that it made. */
-  readonly target: string | number | undefined
-  /** The URL path of the lesson, if the button opened another one. */
-  readonly lessonPath?: string
-}
-
-const useQuestionStore = create<{ readonly asked?: AskedQuestion }>()(() => ({}))
 
 /** Runs a suggested experiment, and keeps its question on screen. */
 export function trySuggestion(suggestion: SuggestedLessonExperiment): void {
@@ -28,18 +18,18 @@ export function trySuggestion(suggestion: SuggestedLessonExperiment): void {
   const before = timeOfLatestChange()
   suggestion.run()
   const target = timeOfLatestChange()
-  if (target !== before) useQuestionStore.setState({ asked: { question, answer, target } })
+  if (target === before) return
+  useQuestionStore.setState({ asked: { question, answer, measure: suggestion.measure, target } })
+  // The conclusion depends on the question.
+  mainSession.setState(({ opened }) => ({ opened: opened && { ...opened } }))
 }
 
 export const forgetAskedQuestion = (): void => useQuestionStore.setState({ asked: undefined })
 
-/** Returns the question that the run or page on screen answers. A further change by the user ends it. */
+/** Returns the question that the run or page on screen answers. */
 export function useAskedQuestion(): AskedQuestion | undefined {
   const asked = useQuestionStore((state) => state.asked)
   const page = useView(({ page }) => (page?.kind === 'lab' ? page.id : undefined))
-  const run = useSession(({ opened, undoHistory }) => {
-    const entry = entryToUndo(undoHistory)
-    return entry && entry.after.branch === opened?.branch ? entry.done_ms : opened?.source.builtIn
-  })
+  const run = useSession(questionTargetOf)
   return asked?.target !== undefined && asked.target === (page ?? run) ? asked : undefined
 }

@@ -11,7 +11,7 @@ import {
   findFirstOutdatedStep,
   hasEditedCode,
 } from '../../narration/story/editDescription.ts'
-import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
+import { findActionsAddedByUser, isBlankScenarioName } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { findChangedScenarioOfStop } from '../../store/player/lectureKeySteps.ts'
 import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
@@ -30,6 +30,8 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   const lesson = ofLecture ?? (builtIn?.lab === scenario.lab && builtIn.beats !== undefined ? builtIn : undefined)
   if (scenario.goal !== undefined || (branch === 0 && (lesson === undefined || opened.source.builtIn))) return undefined
   if (opened.tree.branch(branch).origin?.way) return 'the events happen in the order that the model checker found'
+  // A run that the user has built from a blank scenario has no original run to return to.
+  if (!ofLecture && isBlankScenarioName(builtInScenarioNameOf(opened))) return undefined
   const original = lesson ?? opened.scenario
   const settings = findEditedScenarioParameters(protocol, scenario, original).map(({ now }) => now)
   // The quorum sliders write their own actions and key steps, so those actions are not the user's.

@@ -4,6 +4,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import type { SuggestedLessonExperiment } from '../../labs/lesson.ts'
 import { editConfigAndShowLastStep, editScenarioAndShowLastStep } from '../../labs/showOutcome.ts'
 import { switchSteppingMode, usePlayer } from '../../store/player/player.ts'
+import { conclusionOf } from '../../store/session/conclusionOf.ts'
 import { findContinuation } from '../../store/session/continueRun.ts'
 import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -28,26 +29,33 @@ export function suggestNextChange(opened: LoadedRun, views: LabViews): Suggested
   const { story, progress } = opened.protocol
   const continuation = findContinuation(opened)
   if (continuation !== undefined)
-    return { question: 'What happens if the run goes on?', label: 'Continue', run: play([continuation]) }
+    return {
+      question: 'What happens if the run goes on?',
+      label: 'Continue',
+      measure: undefined,
+      run: play([continuation]),
+    }
   const run = finishedRunOf(opened)
   const suggested = story?.suggest?.(run)
   if (suggested !== undefined) {
-    const { question, label } = suggested
-    if ('actions' in suggested) return { question, label, run: play(suggested.actions) }
+    const { question, label, measure } = suggested
+    if ('actions' in suggested) return { question, label, measure, run: play(suggested.actions) }
     if ('until_ms' in suggested) {
       const { until_ms } = suggested
       return {
         question,
         label,
+        measure,
         run: () => editScenarioAndShowLastStep('the end time', (old) => ({ ...old, until_ms })),
       }
     }
-    return { question, label, run: () => editConfigAndShowLastStep('the settings', suggested.config) }
+    return { question, label, measure, run: () => editConfigAndShowLastStep('the settings', suggested.config) }
   }
   const [stuck] = progress?.stuck?.(run.end, run.scenario) ?? []
   if (stuck === undefined) return undefined
   const question = `${sentenceToText(stuck.says).replace(/[.]?$/, '.')} Does the following change solve this problem?`
-  return (
-    views.remedy?.(opened) ?? (stuck.remedy && { question, label: stuck.remedy.label, run: play(stuck.remedy.actions) })
-  )
+  // The remedy is about the failure that the conclusion tells.
+  const measure = conclusionOf(opened)?.statements.findLast(({ value }) => value.isBad)?.value.id
+  const { remedy } = stuck
+  return views.remedy?.(opened) ?? (remedy && { question, label: remedy.label, measure, run: play(remedy.actions) })
 }

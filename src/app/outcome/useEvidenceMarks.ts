@@ -1,7 +1,7 @@
 import { useCallback } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
-import type { RunMeasure } from '../../narration/story/labStory.ts'
+import type { OutcomeRow } from '../../narration/causes/outcomeTable.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
 import { createTextAvoider, findNodeShape, useFigureMeasurement } from '../../ui/stage/overlays/measureFigure.ts'
@@ -22,7 +22,7 @@ interface NodeMarks {
 }
 
 /** Finds a place for each fact's number beside its nodes. It measures the drawn nodes, so it suits every lab. */
-export function useEvidenceMarks(rows: readonly RunMeasure[]) {
+export function useEvidenceMarks(rows: readonly OutcomeRow[]) {
   const measure = useCallback(
     (drawn: Element) => {
       // A fact whose note points to its evidence needs no second number in the figure.

@@ -32,8 +32,8 @@ import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { useLabTitle } from '../header/useCurrentTopic.ts'
-import { divideConclusion } from '../outcome/divideConclusion.ts'
-import { ExperimentList } from '../outcome/ExperimentList.tsx'
+import { isInLecture, useLecture } from '../lecture/lectureStore.ts'
+import { OutcomeTableButton } from '../outcome/OutcomeTableButton.tsx'
 import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
 import { useMarkLessonFinished } from '../progress/useMarkLessonFinished.ts'
@@ -141,18 +141,16 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const isSummaryFolded = useMediaQuery(BREAKPOINTS.phone) && isKeyStepMode
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const isCramped = (isNarrow && !isSummaryFolded) || presenting || shownPane !== undefined
-  const isShort = useMediaQuery(BREAKPOINTS.short)
   const isLesson = opened.source.builtIn !== undefined && opened.branch === 0 && scenario.beats !== undefined
   const isNoticeInSummary = isLesson && summaryTarget !== undefined && !isCramped
   const isExplainedByLesson =
     isLesson && isKeyStepMode && !isAtEndOfRun(opened) && currentKeyStepHeadline(opened) !== undefined
-  const hasTallCard = hasSummary && !isCramped && !isNarrow && !isShort
-  const divided = hasConclusion ? divideConclusion(opened, hasTallCard) : undefined
   const isTesting = useCauseExperiments()
-  // An exported screen has the whole conclusion as its headline.
   const isExporting = useImageCaptureStatus((status) => status.isCapturing)
-  const hasCard = hasSummary || summaryTarget instanceof HTMLElement
-  const summary = <SummaryCard hasNotice={isNoticeInSummary} detail={divided?.detail} />
+  // In presenter mode, the card is the next screen, unless the next key press continues a lecture.
+  const isCardNext = !useLecture(isInLecture) && presenting && summaryTarget === 'sidebar'
+  const hasCard = hasSummary || isCardNext || summaryTarget instanceof HTMLElement
+  const summary = <SummaryCard hasNotice={isNoticeInSummary} />
   const editor = presenting ? undefined : views.editor
   const topicLine = (
     <BackToExerciseLink opened={opened}>
@@ -202,9 +200,9 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                     >
                       <div className={styles.topic}>{topicLine}</div>
                       <div className={styles.sentence}>
-                        <StepNarration headline={diagramHeadline} shortConclusion={divided?.headline} opened={opened} />
+                        <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {hasConclusion && !hasCard && !isExporting && <ExperimentList opened={opened} />}
+                      {hasConclusion && !hasCard && !isExporting && <OutcomeTableButton opened={opened} />}
                       {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice
                           opened={opened}

@@ -1,13 +1,11 @@
 import { ArrowRight } from 'lucide-react'
-import { type ComponentProps, use, useMemo, useState } from 'react'
+import { type ComponentProps, use, useMemo } from 'react'
 import { createPortal } from 'react-dom'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import type { Lesson, LessonLink } from '../../labs/lesson.ts'
-import { concludeRun } from '../../narration/story/tellStory.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
-import { compareWithOriginalRun } from '../../store/session/compareWithOriginalRun.ts'
-import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
+import { conclusionOf, outcomeTableOf } from '../../store/session/conclusionOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useCauseExperiments } from '../../store/session/testCauses.ts'
@@ -19,8 +17,8 @@ import { useSummaryContainerStore } from '../../ui/stage/SummaryCardContainer.ts
 import { useNextButtonSlot } from '../../ui/timeline/controls/nextButtonSlot.ts'
 import { isInLecture, stepThroughLecture, useLecture } from '../lecture/lectureStore.ts'
 import { trySuggestion, useAskedQuestion } from '../outcome/askedQuestion.ts'
-import { ComparisonTable } from '../outcome/ComparisonTable.tsx'
-import { ExperimentList } from '../outcome/ExperimentList.tsx'
+import { OutcomeTableButton } from '../outcome/OutcomeTableButton.tsx'
+import { OutcomeTablePreview } from '../outcome/OutcomeTablePreview.tsx'
 import { suggestNextChange } from '../outcome/suggestNextChange.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
@@ -31,12 +29,10 @@ import { useIsTappingOver } from './useIsTappingOver.ts'
 
 interface SummaryCardProps {
   readonly hasNotice?: boolean
-  /** The part of the conclusion that the headline leaves out. */
-  readonly detail?: string | undefined
 }
 
 /**
- * The card at the end of a run. After a lesson, it has the main idea. After any other run, it has the facts behind the
+ * The card at the end of a run. After a lesson, it has the main idea. After any other run, it has the table behind the
  * conclusion. Both end with one thing to try and the next topic.
  */
 export function SummaryCard(props: SummaryCardProps) {
@@ -45,20 +41,18 @@ export function SummaryCard(props: SummaryCardProps) {
   return opened && views && <CardOfRun opened={opened} views={views} {...props} />
 }
 
-function CardOfRun({ opened, views, hasNotice, detail }: SummaryCardProps & { opened: LoadedRun; views: LabViews }) {
+function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: LoadedRun; views: LabViews }) {
   const answer = useAskedQuestion()?.answer
-  const { summary, rows, suggestion, next, related, isLesson, hasConclusion } = useMemo(
+  const { summary, isOutcome, suggestion, next, related, isLesson, hasConclusion } = useMemo(
     () => buildCardContent(opened, views),
     [opened, views],
   )
   const isTesting = useCauseExperiments(hasConclusion)
   const idea = answer ?? summary
-  const isOutcome = rows.length > 0
   // On a phone, the table and a lesson's summary would leave too little height for the figure, so they open on demand.
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const isPhone = useMediaQuery(BREAKPOINTS.phone)
   const isFolded = isPhone && isLesson && !answer
-  const [showsFacts, setShowsFacts] = useState(false)
   const isInSidebar = useSummaryContainerStore(({ element }) => element === null)
   // On a phone, the main button replaces Next, which has no step left to go to.
   const dock = useNextButtonSlot(({ element }) => (isPhone && isInSidebar ? element : null))
@@ -93,13 +87,9 @@ function CardOfRun({ opened, views, hasNotice, detail }: SummaryCardProps & { op
             <p className={styles.idea}>{idea}</p>
           </>
         ))}
-      {/* Screen readers get the detail as part of the sentence above the figure. */}
-      {detail && (
-        <p className={styles.detail} aria-hidden="true">
-          {detail}
-        </p>
+      {hasConclusion && !isOutcome && outcomeTableOf(opened).columns.length > 0 && (
+        <OutcomeTableButton opened={opened} />
       )}
-      {hasConclusion && !(isOutcome && isNarrow) && <ExperimentList opened={opened} />}
       {related && (
         <p className={styles.related}>
           See also:
@@ -117,16 +107,10 @@ function CardOfRun({ opened, views, hasNotice, detail }: SummaryCardProps & { op
             {dock && isSuggestionFirst && onward && (
               <ArrowButton {...onward} weight="quiet" className={styles.besideFacts} />
             )}
-            <details className={styles.facts} onToggle={({ currentTarget }) => setShowsFacts(currentTarget.open)}>
-              <summary>
-                {finishedRunOf(opened).experiments.length > 0 ? 'Causes and facts' : 'Facts about this run'}
-              </summary>
-              {showsFacts && <ExperimentList opened={opened} />}
-              {showsFacts && <ComparisonTable rows={rows} />}
-            </details>
+            <OutcomeTableButton opened={opened} />
           </div>
         ) : (
-          <ComparisonTable rows={rows} />
+          <OutcomeTablePreview opened={opened} />
         ))}
       <div className={styles.onward}>
         {suggestion && (
@@ -154,14 +138,14 @@ function CardOfRun({ opened, views, hasNotice, detail }: SummaryCardProps & { op
 function buildCardContent(opened: LoadedRun, views: LabViews) {
   const lesson: Partial<Lesson> = views.lessons ? getRunSummaryTexts(opened, views.lessons) : {}
   if (lesson.summary !== undefined)
-    return { ...lesson, rows: [], isLesson: true, hasConclusion: currentConclusion(opened) !== undefined }
+    return { ...lesson, isOutcome: false, isLesson: true, hasConclusion: currentConclusion(opened) !== undefined }
   const written = findWrittenReplaySummary(opened)
-  if (written !== undefined) return { summary: written, rows: [], isLesson: false, hasConclusion: false }
+  if (written !== undefined) return { summary: written, isOutcome: false, isLesson: false, hasConclusion: false }
   // The conclusion is normally the headline. It moves to the card if an author has written the last headline.
-  const conclusion = currentConclusion(opened) ? undefined : concludeRun(opened.protocol, finishedRunOf(opened))
+  const conclusion = currentConclusion(opened) ? undefined : conclusionOf(opened)
   return {
-    summary: conclusion && sentenceToText(conclusion.saysOfLab ?? conclusion.says),
-    rows: conclusion ? [] : compareWithOriginalRun(opened),
+    summary: conclusion && sentenceToText(conclusion.says),
+    isOutcome: !conclusion && outcomeTableOf(opened).rows.length > 0,
     suggestion: suggestNextChange(opened, views) ?? lesson.suggestion,
     // A replay leads back to its live system, and not on to another topic.
     next: findPageThatOpenedRun(opened.scenario)?.kind === 'live' ? undefined : lesson.next,

@@ -146,6 +146,11 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
     return this.queue.nextDue()
   }
 
+  /** The message or timer that `step` handled last. */
+  get lastEvent(): unknown {
+    return this.queue.poppedPayload
+  }
+
   // ---- Setup
 
   /** Adds a node and returns its index. Throws if the address is already in use. */

@@ -160,6 +160,11 @@ interface ProtocolProgress<S, C, Input extends Scenario> {
    */
   whenSettled?(world: World<S>, scenario: Input): KernelInstruction<C> | undefined
   /**
+   * Called after a message or a timer has become due, with its contents. Returns instructions that run before the next
+   * event. It lets a protocol omit a periodic timer, and still do the timer's work in the runs that need it.
+   */
+  afterEvent?(world: World<S>, event: unknown, scenario: Input): KernelInstruction<C>[] | undefined
+  /**
    * Whether to stop waiting for a run that may never become idle. If true, the next action starts, or the run ends.
    * `waited_us` is the time since the scenario's last action.
    */

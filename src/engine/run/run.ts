@@ -86,6 +86,8 @@ export class ScenarioRun<S, M, T, C> {
   #nextUrgent = 0
   /** The unfinished follow-ups of the actions that have started, oldest first. */
   readonly #followUps: [Iterator<KernelInstruction<C>, void> | undefined, ActionOrigin][] = []
+  /** The remaining instructions that the protocol has requested after the last event. */
+  #afterEvent: KernelInstruction<C>[] | undefined
   #isActionTimed = false
   #lastActed_us: Microseconds = 0
   /** The active waits, sorted by end time. */
@@ -226,6 +228,9 @@ export class ScenarioRun<S, M, T, C> {
   }
 
   #startMaintenance(): boolean {
+    while (this.#afterEvent?.length) {
+      if (this.kernel.execute(this.#afterEvent.shift() as KernelInstruction<C>)) return true
+    }
     if (!this.kernel.settled) return false
     while (this.#followUps[0]) {
       const [instructions, label] = this.#followUps[0]
@@ -273,11 +278,18 @@ export class ScenarioRun<S, M, T, C> {
     const { kernel } = this
     const waitsForTime = this.#until_us !== Number.POSITIVE_INFINITY
     if (waitsForTime && kernel.nextDue_us > this.#until_us) return false
-    if (waitsForTime || this.#waits.length > 0 || this.#nextPlanned < this.#planned.length) return kernel.step()
+    if (waitsForTime || this.#waits.length > 0 || this.#nextPlanned < this.#planned.length) return this.#stepKernel()
     // The user may have acted while the run was waiting for an action that is now omitted.
-    if (this.#hasOmittedActions && this.#userActionsByStep.size > 0) return kernel.step()
+    if (this.#hasOmittedActions && this.#userActionsByStep.size > 0) return this.#stepKernel()
     const isDone = kernel.settled && this.#protocol.progress?.hasUnfinishedWork?.(kernel) !== true
-    return !isDone && !this.#shouldStopWaiting && kernel.step()
+    return !isDone && !this.#shouldStopWaiting && this.#stepKernel()
+  }
+
+  #stepKernel(): boolean {
+    const { kernel } = this
+    if (!kernel.step()) return false
+    this.#afterEvent = this.#protocol.progress?.afterEvent?.(kernel, kernel.lastEvent, this.#scenario)
+    return true
   }
 
   get #shouldStopWaiting(): boolean {

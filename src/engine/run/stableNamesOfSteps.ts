@@ -89,8 +89,10 @@ function baseEventName({ kind, node, from, input }: TracedEvent): string {
   return node === null ? description : `${description} @${node}`
 }
 
+/** A message that a later version has added to stored runs needs a `stableName`, or it would take another's number. */
 function baseMessageName({ from, to, message }: TracedMessage): string {
-  return `${kindOfHandlerInput(message)} ${from}>${to}`
+  const { stableName } = fieldsOf(message)
+  return `${typeof stableName === 'string' ? stableName : kindOfHandlerInput(message)} ${from}>${to}`
 }
 
 /** Returns the `kind` of a message or timer, or the `do` of a command. */

@@ -28,7 +28,8 @@ export const chordLessons: LabLessons = {
     'chord-virtual-nodes': () =>
       editChordScenario('virtual nodes', (old) => ({ ...old, config: { ...old.config, virtualNodes: 32 } }), 0),
     'chord-broken-two-rings': play({ do: 'maintain', rounds: 1 }),
-    'chord-broken-two-rings-corrected': play({ do: 'maintain', rounds: 2 }),
+    // The rounds of the user's first action all start at once, so the later rounds need an action of their own.
+    'chord-broken-two-rings-corrected': play({ do: 'maintain', rounds: 1 }, { do: 'maintain', rounds: 2 }),
   }),
   fallback: {
     suggestion: {

@@ -32,6 +32,7 @@ export function suggestRerunWithSuccessorLists({ frame, scenario }: ChordRun): S
   const length = countNodesWithStatus(frame, 'crashed') + 1
   return {
     question: 'Can the ring repair itself if each node knows several successors?',
+    measure: 'ring',
     label: 'Repair with successor lists',
     run: () => repair(length),
   }

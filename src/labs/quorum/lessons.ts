@@ -63,6 +63,7 @@ export const quorumLessons: LabLessons<QuorumRun> = {
         question: 'Does the read still return v2 with R = 1?',
         label: 'Set R = 1',
         answer: 'No. With W + R = N, the read can use only N3, which missed the write, so it returns v1.',
+        measure: 'read',
         run: () => {
           rerunWorstCaseWithQuorumSizes({ r: 1 })
           playWorstCaseQuorumRun()

@@ -66,25 +66,47 @@ const ACTION_NOUNS: PhraseTable = {
   delete: 'the deletion of',
 }
 
+type ChangeNames = Pick<RunChange, 'name' | 'shortName' | 'originalSetting'>
+
 export function nameActionAsChange(
   protocol: AnyProtocol,
   run: FinishedRun,
   action: ScenarioAction,
   step: Step,
-): Sentence {
+): ChangeNames {
   const noun = ACTION_NOUNS[action.do] ?? `the action “${action.do}” at`
-  if (!/ (?:of|at|to)$/.test(noun)) return [noun]
-  const target = nameTarget(protocol, run, action, step)
-  return target ? say`${noun} ${target}` : [noun.replace(/ \w+$/, '')]
+  const target = / (?:of|at|to)$/.test(noun) ? nameActionTarget(protocol, run, action, step) : undefined
+  const name = target ? say`${noun} ${target}` : [noun.replace(/ (?:of|at|to)$/, '')]
+  const kind = nameKindOfMessage(protocol, run, action)
+  const shortName = kind ? `${noun} “${kind}”` : sentenceToText(name)
+  return { name, shortName: shortName.replace(/network (?=partition)|node (?=\p{L})/u, '') }
 }
 
-function nameTarget(protocol: AnyProtocol, run: FinishedRun, action: ScenarioAction, step: Step): Sentence | undefined {
+/** Returns the label of the message that an action applies to, without its arguments. */
+export const nameKindOfMessage = (
+  protocol: AnyProtocol,
+  run: FinishedRun,
+  action: ScenarioAction | undefined,
+): string | undefined => findLabelOfMessage(protocol, run, action)?.replace(/(?<=\w)\(.*/s, '')
+
+function findLabelOfMessage(protocol: AnyProtocol, { recording }: FinishedRun, action: ScenarioAction | undefined) {
+  const record = action && isMessageAction(action) ? recording.message(action.message) : undefined
+  return record && protocol.label(record.message, recording.frame(record.sentStep))
+}
+
+/** Names the message, file, key, framework or node that an action applies to. */
+export function nameActionTarget(
+  protocol: AnyProtocol,
+  run: FinishedRun,
+  action: ScenarioAction,
+  step: Step,
+): Sentence | undefined {
   const { node = step.node } = action
   const { file, key, framework, agent } = fieldsOf(action)
   const nameNode = protocol.story?.nameNode ?? nodeNounPhrase
   const record = isMessageAction(action) ? run.recording.message(action.message) : undefined
   if (record !== undefined) {
-    const label = protocol.label(record.message, run.recording.frame(record.sentStep))
+    const label = findLabelOfMessage(protocol, run, action) ?? ''
     return say`the message “${messageInSentence(label)}” from ${nameNode(record.from)} to ${nameNode(record.to)}`
   }
   if (typeof file === 'string') return [file]
@@ -94,15 +116,47 @@ function nameTarget(protocol: AnyProtocol, run: FinishedRun, action: ScenarioAct
   return node === 'all' ? ['all nodes'] : node === null ? undefined : nameNode(node)
 }
 
-/** Numbers the changes that have the same name in the order of their steps, as in "the 2nd crash of node N1". */
-export function numberEqualChangeNames(changes: readonly RunChange[]): RunChange[] {
-  return changes.map((change) => {
-    const equals = changes.filter(({ name }) => sentenceToText(name) === sentenceToText(change.name))
-    if (equals.length === 1) return change
-    const position = equals.filter(({ step }) => Number(step?.index) <= Number(change.step?.index)).length
+/**
+ * Makes equal names differ. A short name first gets its owner ("your partition") or its message's receiver, and only
+ * then a number, as in "the 2nd crash of N1".
+ */
+export function distinguishChangeNames({ recording }: FinishedRun, changes: readonly RunChange[]): RunChange[] {
+  const withOwner = (change: RunChange, equals: readonly RunChange[]) =>
+    equals.every(({ isByUser }) => isByUser === change.isByUser)
+      ? change.shortName
+      : change.shortName.replace(/^the /, change.isByUser ? 'your ' : 'the scenario’s ')
+  const withEnds = ({ shortName, action }: RunChange, equals: readonly RunChange[]) => {
+    const endsOf = (other: ScenarioAction | undefined) =>
+      other && isMessageAction(other) ? recording.message(other.message) : undefined
+    const ends = endsOf(action)
+    const side = (['to', 'from'] as const).find((end) =>
+      equals.some((other) => endsOf(other.action)?.[end] !== ends?.[end]),
+    )
+    return ends && side ? `${shortName} ${side} ${ends[side]}` : shortName
+  }
+  const withShortNumber = (change: RunChange, equals: readonly RunChange[]) =>
+    withNumber(change.shortName, change, equals)
+  const renamed = [withEnds, withOwner, withShortNumber].reduce(
+    (all, rename) =>
+      all.map((change) => ({
+        ...change,
+        shortName: rename(
+          change,
+          all.filter(({ shortName }) => shortName === change.shortName),
+        ),
+      })),
+    changes,
+  )
+  return renamed.map((change) => {
     const [start = '', ...rest] = change.name
-    return { ...change, name: [sentenceToText([start]).replace(/^the /, `the ${formatOrdinal(position)} `), ...rest] }
+    const equals = renamed.filter(({ name }) => sentenceToText(name) === sentenceToText(change.name))
+    return { ...change, name: [withNumber(sentenceToText([start]), change, equals), ...rest] }
   })
+}
+
+function withNumber(text: string, { step }: RunChange, equals: readonly RunChange[]): string {
+  const position = equals.filter((other) => Number(other.step?.index) <= Number(step?.index)).length
+  return equals.length === 1 ? text : text.replace(/^(?:the scenario’s|the|your) /, `$&${formatOrdinal(position)} `)
 }
 
 /** @param reverted the scenario without the settings. */
@@ -111,10 +165,13 @@ export function nameSettingsAsChange(
   scenario: Scenario,
   reverted: Scenario,
   paths: readonly string[],
-): Sentence {
-  if (hasEditedCode(protocol, scenario, reverted)) return ['the changed code']
+): ChangeNames {
+  if (hasEditedCode(protocol, scenario, reverted)) return { name: ['the changed code'], shortName: 'the changed code' }
   const values = findEditedScenarioParameters(protocol, scenario, reverted).map(({ now }) => `“${now}”`)
   const names = values.length > 0 ? values : paths.map((path) => `“${path.replace('config.', '')}”`)
   const noun = `${values.length > 0 ? '' : 'changed '}setting${names.length > 1 ? 's' : ''}`
-  return [`the ${noun} ${LIST_WITHOUT_SERIAL_COMMA.format(names)}`]
+  const name = `the ${noun} ${LIST_WITHOUT_SERIAL_COMMA.format(names)}`
+  if (paths.every((path) => path === 'without' || path === 'instead')) return { name: [name], shortName: 'the edit' }
+  const originals = findEditedScenarioParameters(protocol, reverted, scenario).map(({ now }) => now)
+  return { name: [name], shortName: name, originalSetting: LIST_WITHOUT_SERIAL_COMMA.format(originals) || undefined }
 }

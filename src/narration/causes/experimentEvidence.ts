@@ -5,11 +5,7 @@ import { isRoutineStep, type MessageRecord, type Step } from '../../engine/recor
 import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
 import { addToCount } from '../../engine/text/collections.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
-import type { CauseExperiment, FinishedRun, ReportedFact } from '../story/labStory.ts'
-
-/** Returns the experiments whose change matters, the user's changes first. */
-export const listCauses = <Run extends Pick<FinishedRun, 'experiments'>>({ experiments }: Run): Run['experiments'] =>
-  experiments.filter(({ matters }) => matters)
+import type { Cause, FinishedRun, ReportedFact } from '../story/labStory.ts'
 
 /** Describes what happens in a step, without the times and message numbers that any change shifts. */
 function summarizeStep(step: Step): string {
@@ -25,11 +21,11 @@ function summarizeStep(step: Step): string {
   ])
 }
 
-function listSurplusSteps(recording: Recording, other: Recording, firstStep: number): Step[] {
+function listSurplusSteps(recording: Recording, other: Recording): Step[] {
   const isCompared = (step: Step) => step.lost !== undefined || !isRoutineStep(step)
   const unmatched = new Map<string, number>()
-  for (const step of other.steps.slice(firstStep).filter(isCompared)) addToCount(unmatched, summarizeStep(step))
-  return recording.steps.slice(firstStep).filter((step) => {
+  for (const step of other.steps.filter(isCompared)) addToCount(unmatched, summarizeStep(step))
+  return recording.steps.filter((step) => {
     if (!isCompared(step)) return false
     const summary = summarizeStep(step)
     const count = unmatched.get(summary) ?? 0
@@ -38,7 +34,7 @@ function listSurplusSteps(recording: Recording, other: Recording, firstStep: num
   })
 }
 
-const affectedSteps = new WeakMap<object, readonly Step[]>()
+const affectedSteps = new WeakMap<Recording, readonly Step[]>()
 
 /**
  * Returns the steps of a run that have no counterpart in the repeated run, in order: the change itself, the messages
@@ -46,31 +42,28 @@ const affectedSteps = new WeakMap<object, readonly Step[]>()
  */
 export function listAffectedSteps<State>(
   { recording }: Pick<FinishedRun<State>, 'recording'>,
-  experiment: Pick<CauseExperiment, 'change' | 'alsoRemoved'> & {
-    readonly repeated: Pick<FinishedRun<State>, 'recording'>
-  },
+  { repeated }: Pick<Cause<Pick<FinishedRun<State>, 'recording'>>, 'repeated'>,
 ): readonly Step<State>[] {
-  const firstStep = Math.min(...[experiment.change, ...experiment.alsoRemoved].map(({ step }) => step?.index ?? 1)) - 1
-  const compute = () => listSurplusSteps(recording, experiment.repeated.recording, firstStep)
-  return getOrCompute(affectedSteps, experiment, compute) as readonly Step<State>[]
+  const compute = () => listSurplusSteps(recording, repeated.recording)
+  return getOrCompute(affectedSteps, repeated.recording, compute) as readonly Step<State>[]
 }
 
 /** Returns the facts of one kind that the affected steps report, such as a timeout that needs the change. */
 export function listAffectedFacts<State, Config, F extends Fact, Kind extends F['kind']>(
   run: FinishedRun<State, Config, F>,
-  experiment: CauseExperiment<State, Config, F>,
+  cause: Parameters<typeof listAffectedSteps<State>>[1],
   kind: Kind,
 ): readonly ReportedFact<Extract<F, { kind: Kind }>, State>[] {
-  const affected = new Set(listAffectedSteps(run, experiment))
+  const affected = new Set(listAffectedSteps(run, cause))
   return run.facts(kind)?.filter(({ step }) => affected.has(step)) ?? []
 }
 
 /** Returns the messages that are lost only with the change, each with the step that loses it. */
 export function listMessagesLostByChange<State>(
   run: Pick<FinishedRun<State>, 'recording'>,
-  experiment: Parameters<typeof listAffectedSteps<State>>[1],
+  cause: Parameters<typeof listAffectedSteps<State>>[1],
 ): { readonly message: MessageRecord; readonly step: Step<State> }[] {
-  return listAffectedSteps(run, experiment).flatMap((step) => {
+  return listAffectedSteps(run, cause).flatMap((step) => {
     const message = step.lost === undefined ? undefined : run.recording.message(step.messageId ?? -1)
     return message ? [{ message, step }] : []
   })

@@ -3,7 +3,7 @@ import type { Step } from '../../engine/record/step.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import type { AnyProtocol, FinishedRun, RunChange } from '../story/labStory.ts'
-import { nameActionAsChange, nameSettingsAsChange, numberEqualChangeNames } from './changeNames.ts'
+import { distinguishChangeNames, nameActionAsChange, nameSettingsAsChange } from './changeNames.ts'
 import { FAULT_ACTIONS } from './faultActions.ts'
 import { withoutSettings } from './removeChanges.ts'
 
@@ -18,11 +18,12 @@ export function listRunChanges(protocol: AnyProtocol, run: FinishedRun): RunChan
   const isCounterexample = !run.builtIn && run.scenario.expect.some(({ outcome }) => outcome === 'violated')
   const tested = [...firstSteps].flatMap(([actionIndex, step]): RunChange[] => {
     const action = run.scenario.actions[actionIndex] as ScenarioAction
+    if (protocol.story?.workloadActions?.includes(action.do)) return []
     const isByUser = userSteps.has(actionIndex)
     if ((!isByUser || isCounterexample) && !FAULT_ACTIONS.has(action.do)) return []
-    return [{ isByUser, name: nameActionAsChange(protocol, run, action, step), action, actionIndex, step }]
+    return [{ isByUser, ...nameActionAsChange(protocol, run, action, step), action, actionIndex, step }]
   })
-  const actions = numberEqualChangeNames(tested)
+  const actions = distinguishChangeNames(run, tested)
   return [
     ...actions.filter(({ isByUser }) => isByUser),
     ...listSettingChanges(protocol, run),
@@ -32,11 +33,13 @@ export function listRunChanges(protocol: AnyProtocol, run: FinishedRun): RunChan
 
 function listSettingChanges(protocol: AnyProtocol, run: FinishedRun): RunChange[] {
   const { scenario, originalScenario } = run
-  const paths = originalScenario ? listChangedSettings(scenario, originalScenario) : []
+  const workload = (protocol.story?.workloadSettings ?? []).map((field) => `config.${field}`)
+  const changed = originalScenario ? listChangedSettings(scenario, originalScenario) : []
+  const paths = changed.filter((path) => !workload.includes(path))
   const toChange = (settings: readonly string[]): RunChange[] => {
     const reverted = withoutSettings(protocol, run, settings)
     return reverted
-      ? [{ isByUser: true, name: nameSettingsAsChange(protocol, scenario, reverted, settings), settings }]
+      ? [{ isByUser: true, ...nameSettingsAsChange(protocol, scenario, reverted, settings), settings }]
       : []
   }
   const changes = paths.flatMap((path) => toChange([path]))

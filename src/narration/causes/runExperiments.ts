@@ -1,87 +1,123 @@
 import { Recorder } from '../../engine/record/recorder.ts'
-import { propertySuiteOf } from '../../engine/run/protocol.ts'
-import { isViolation } from '../../engine/run/violations.ts'
-import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
-import { distinctItems, findById, idsOfItems } from '../../engine/text/collections.ts'
 import { createFinishedRun } from '../story/finishedRun.ts'
-import type { AnyProtocol, CauseExperiment, FinishedRun, OutcomePart, RunChange } from '../story/labStory.ts'
+import type { AnyProtocol, FinishedRun, RunChange } from '../story/labStory.ts'
+import { areSameValue, type OutcomeValue } from '../story/outcome.ts'
+import type { CauseExperiment, OutcomeDifference, TestedRun } from './experiment.ts'
+import { isFault, isRecovery } from './faultActions.ts'
+import { isDecisive } from './findCauses.ts'
 import { listRunChanges } from './listRunChanges.ts'
-import { removeChanges, type Simulating } from './removeChanges.ts'
+import { measureOutcome, withoutExperiments } from './measureOutcome.ts'
+import { type ReducedScenario, removeChanges, type Simulating } from './removeChanges.ts'
 
 /** A run beyond one of these limits is too large to repeat. The last limit counts the steps of all repetitions. */
 const EXPERIMENT_LIMITS = { changes: 12, nodes: 1_024, steps: 20_000, totalSteps: 300_000 } as const
 
+/** Only the most important values are worth the search for changes that are each enough. */
+const MAX_SEARCHES_PER_GROUP = 3
+
+type Repetition = Pick<CauseExperiment, 'repeated' | 'differences'>
+type Repeat = (changes: readonly RunChange[]) => Simulating<Repetition | undefined>
+
 /** Returns the run with its experiments. The page uses `testCausesOfRun` instead, which can pause. */
-export function withExperiments(protocol: AnyProtocol, run: FinishedRun): FinishedRun {
-  const testing = testCausesOfRun(protocol, run)
+export function withExperiments(protocol: AnyProtocol, run: FinishedRun): TestedRun {
+  const untested = withoutExperiments(protocol, run)
+  const testing = testCausesOfRun(protocol, untested)
   for (;;) {
     const { done, value } = testing.next()
-    if (done) return value
+    if (done) return value ?? untested
   }
 }
 
-/** Runs a scenario again without each of its changes. The result has no experiments if the run is too large. */
-export function* testCausesOfRun(protocol: AnyProtocol, run: FinishedRun): Simulating<FinishedRun> {
-  const { scenario, recording, builtIn } = run
-  if (!protocol.story || !recording.complete || recording.length > EXPERIMENT_LIMITS.steps) return run
-  const changes = listRunChanges(protocol, run)
-  const isTooLarge = changes.length > EXPERIMENT_LIMITS.changes || run.end.addresses.length > EXPERIMENT_LIMITS.nodes
-  if (changes.length === 0 || isTooLarge) return run
-  const testing = testChanges(protocol, run, changes)
-  for (let steps = 0; steps < EXPERIMENT_LIMITS.totalSteps; steps++) {
+/** Runs a scenario again without each of its changes. Returns undefined if the run is too large to repeat. */
+export function* testCausesOfRun(protocol: AnyProtocol, untested: TestedRun): Simulating<TestedRun | undefined> {
+  const { recording, end } = untested.run
+  const changes = protocol.story && recording.complete ? listRunChanges(protocol, untested.run) : []
+  if (changes.length === 0) return untested
+  const { changes: maxChanges, nodes, steps, totalSteps } = EXPERIMENT_LIMITS
+  if (changes.length > maxChanges || end.addresses.length > nodes || recording.length > steps) return undefined
+  const testing = testChanges(createRepeat(protocol, untested, changes), untested, changes)
+  for (let count = 0; count < totalSteps; count++) {
     const { done, value } = testing.next()
-    if (done) return createFinishedRun(protocol, scenario, recording, builtIn, value)
+    if (done) return { ...untested, experiments: value }
     yield
   }
-  return run
+  return undefined
 }
 
-function* testChanges(protocol: AnyProtocol, run: FinishedRun, changes: RunChange[]): Simulating<CauseExperiment[]> {
-  const outcome = describeOutcome(protocol, run)
-  const compare = (repeated: FinishedRun, now = outcome) => listDifferences(now, describeOutcome(protocol, repeated))
-  const experiments: CauseExperiment[] = []
+function* testChanges(repeat: Repeat, { outcome }: TestedRun, changes: RunChange[]): Simulating<CauseExperiment[]> {
+  const singles: CauseExperiment[] = []
   for (const change of changes) {
-    const repeated = yield* repeatWithout(protocol, run, [change])
-    if (repeated === undefined) continue
-    const differences = compare(repeated)
-    experiments.push({ change, matters: differences.length > 0, alsoRemoved: [], repeated, differences })
+    const repetition = yield* repeat([change])
+    if (repetition === undefined) continue
+    // A request is not the cause of its own result, so it counts only if it alters another value.
+    const isOwnResult = (value: OutcomeValue | undefined) => change.action && value?.request === change.actionIndex
+    const others = repetition.differences.filter(({ value }) => !isOwnResult(value))
+    if (others.length === 0 && outcome.some(isOwnResult)) continue
+    singles.push({ ...repetition, changes: [change], explainedIds: new Set(others.map(({ id }) => id)) })
   }
-  // Each of two crashes can be enough for the outcome. Removing one of them then changes nothing.
-  const harmless = experiments.filter(({ matters }) => !matters).map(({ change }) => change)
-  for (const group of distinctGroups(harmless)) {
-    const repeated = yield* repeatWithout(protocol, run, group)
-    const differences = repeated ? compare(repeated) : []
-    if (repeated === undefined || differences.length === 0) continue
-    const sufficient: RunChange[] = []
-    for (const change of group) {
-      const alone = yield* repeatWithout(
-        protocol,
-        run,
-        group.filter((other) => other !== change),
-      )
-      if (alone && compare(repeated, describeOutcome(protocol, alone)).length > 0) sufficient.push(change)
+  const explained = new Set(singles.flatMap(({ differences }) => differences.filter(isDecisive).map(({ id }) => id)))
+  const unexplained = new Set(outcome.map(({ id }) => id).filter((id) => !explained.has(id)))
+  const joint: CauseExperiment[] = []
+  for (const group of [changes.filter(isFault), changes.filter(isRecovery), changes.filter(({ settings }) => settings)])
+    if (group.length > 1) joint.push(...(yield* findSufficientChanges(repeat, group, unexplained)))
+  // Changes that have an effect only together share their column.
+  const isReplaced = ({ changes: [change], differences }: CauseExperiment) =>
+    differences.length === 0 && joint.some((experiment) => experiment.changes.includes(change))
+  const isOfUser = (experiment: CauseExperiment) => Number(experiment.changes.some(({ isByUser }) => isByUser))
+  return [...singles.filter((single) => !isReplaced(single)), ...joint].sort((a, b) => isOfUser(b) - isOfUser(a))
+}
+
+/**
+ * Each of two crashes can be enough for a value, so that removing one of them changes nothing. For such a value, this
+ * finds a set of changes that must all be removed to alter it.
+ */
+function* findSufficientChanges(
+  repeat: Repeat,
+  group: readonly RunChange[],
+  unexplained: ReadonlySet<string>,
+): Simulating<CauseExperiment[]> {
+  const listAltered = (repetition: Repetition | undefined) =>
+    (repetition?.differences ?? []).filter((one) => unexplained.has(one.id) && isDecisive(one)).map(({ id }) => id)
+  const experiments: CauseExperiment[] = []
+  let remaining = listAltered(yield* repeat(group))
+  while (remaining[0] !== undefined && experiments.length < MAX_SEARCHES_PER_GROUP) {
+    const id = remaining[0]
+    let needed = group
+    for (const change of group.toReversed()) {
+      const fewer = needed.filter((other) => other !== change)
+      if (fewer.length > 1 && listAltered(yield* repeat(fewer)).includes(id)) needed = fewer
     }
-    // If no change has an effect alone, they matter only together.
-    const causes = sufficient.length > 0 ? sufficient : group
-    return experiments.map((experiment) => {
-      const alsoRemoved = causes.filter((other) => other !== experiment.change)
-      return causes.includes(experiment.change)
-        ? { ...experiment, matters: true, alsoRemoved, repeated, differences }
-        : experiment
-    })
+    const repetition = (yield* repeat(needed)) as Repetition
+    const explainedIds = new Set(listAltered(repetition))
+    const sameWithEachIds = new Set(explainedIds)
+    for (const change of needed) {
+      const withOne = yield* repeat(needed.filter((other) => other !== change))
+      for (const other of listAltered(withOne)) explainedIds.delete(other)
+      for (const difference of withOne?.differences ?? []) sameWithEachIds.delete(difference.id)
+    }
+    if (explainedIds.size > 0)
+      experiments.push({ ...repetition, changes: needed as CauseExperiment['changes'], explainedIds, sameWithEachIds })
+    remaining = remaining.filter((other) => other !== id && !explainedIds.has(other))
   }
   return experiments
 }
 
-/**
- * The user's changes are tested among themselves, and so are the lesson's faults. A change that only repeats a fault of
- * the lesson leaves the original outcome, so it has no effect.
- */
-const distinctGroups = (changes: readonly RunChange[]): RunChange[][] =>
-  [true, false]
-    .map((isByUser) => changes.filter((change) => change.isByUser === isByUser))
-    .filter(({ length }) => length > 1)
+/** Returns a function that repeats the run without some changes, and that simulates each such run only once. */
+function createRepeat(protocol: AnyProtocol, { run, outcome }: TestedRun, all: readonly RunChange[]): Repeat {
+  const repetitions = new Map<string, Repetition | undefined>()
+  return function* (changes) {
+    const key = changes.map((change) => all.indexOf(change)).join()
+    if (!repetitions.has(key)) {
+      const repeated = yield* repeatWithout(protocol, run, changes)
+      repetitions.set(
+        key,
+        repeated && { repeated, differences: listDifferences(outcome, measureOutcome(protocol, repeated)) },
+      )
+    }
+    return repetitions.get(key)
+  }
+}
 
 /** Returns undefined if the other run is invalid, too long, or fails in the user's code. */
 function* repeatWithout(
@@ -90,13 +126,13 @@ function* repeatWithout(
   changes: readonly RunChange[],
 ): Simulating<FinishedRun | undefined> {
   try {
-    const scenario = yield* removeChanges(protocol, run, changes)
-    const repeated = scenario && (yield* record(protocol, scenario, run.builtIn))
+    const reduced = yield* removeChanges(protocol, run, changes)
+    const repeated = reduced && (yield* record(protocol, reduced, run))
     // A run that has waited for its consequences must not be compared with a run that ends before them.
     const seconds = repeated && protocol.story?.secondsUntilConsequence?.(repeated)
-    if (!scenario || !seconds || protocol.story?.secondsUntilConsequence?.(run)) return repeated
-    const actions = [...scenario.actions, { do: 'advance', seconds, at_step: repeated.recording.length }]
-    return yield* record(protocol, { ...scenario, actions }, run.builtIn)
+    if (!reduced || !seconds || protocol.story?.secondsUntilConsequence?.(run)) return repeated
+    const actions = [...reduced.scenario.actions, { do: 'advance', seconds, at_step: repeated.recording.length }]
+    return yield* record(protocol, { ...reduced, scenario: { ...reduced.scenario, actions } }, run)
   } catch (error) {
     if (error instanceof UserCodeError) return undefined
     throw error
@@ -105,37 +141,20 @@ function* repeatWithout(
 
 function* record(
   protocol: AnyProtocol,
-  scenario: Scenario,
-  builtIn: Scenario | undefined,
+  { scenario, actionIds }: ReducedScenario,
+  { builtIn }: FinishedRun,
 ): Simulating<FinishedRun | undefined> {
   const recorder = new Recorder(protocol, scenario)
   while (!recorder.advance(1)) {
     if (recorder.recording.length > 2 * EXPERIMENT_LIMITS.steps) return undefined
     yield
   }
-  return createFinishedRun(protocol, scenario, recorder.recording, builtIn)
+  return createFinishedRun(protocol, scenario, recorder.recording, builtIn, actionIds)
 }
 
-/** Returns the lab's outcome of a run, and the invariants that any step has violated. */
-export function describeOutcome(protocol: AnyProtocol, run: FinishedRun): OutcomePart[] {
-  const { initialVerdicts, verdictChanges } = run.recording
-  const verdicts = [initialVerdicts, ...verdictChanges.map((step) => step.verdicts)]
-  const violations = propertySuiteOf(protocol, run.scenario).properties.flatMap(({ name, label, kind }, i) =>
-    kind === 'always' && verdicts.some((all) => isViolation(all[i]))
-      ? [
-          {
-            id: name,
-            says: `the invariant “${label}” is violated`,
-            otherwise: `the invariant “${label}” is not violated`,
-          },
-        ]
-      : [],
-  )
-  return [...(protocol.story?.outcome(run) ?? []), ...violations]
-}
-
-function listDifferences(now: readonly OutcomePart[], without: readonly OutcomePart[]): CauseExperiment['differences'] {
-  return distinctItems(idsOfItems([...now, ...without]))
-    .map((id) => ({ now: findById(now, id), without: findById(without, id) }))
-    .filter((parts) => parts.now?.says !== parts.without?.says)
+function listDifferences(outcome: readonly OutcomeValue[], other: readonly OutcomeValue[]): OutcomeDifference[] {
+  const [values, others] = [outcome, other].map((list) => new Map(list.map((value) => [value.id, value])))
+  return [...outcome, ...other.filter(({ id }) => !values?.has(id))]
+    .map(({ id, label }) => ({ id, label, value: values?.get(id), without: others?.get(id) }))
+    .filter(({ value, without }) => !areSameValue(value, without))
 }

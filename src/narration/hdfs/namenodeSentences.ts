@@ -188,7 +188,7 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
   }),
   fullyReplicated: ({ block, datanode }) => ({
     line: 'received.note',
-    says: say`${recordsReplica(block, datanode)}. Every block is fully replicated again`,
+    says: say`${recordsReplica(block, datanode)}. As far as the namenode knows, every block is fully replicated again`,
   }),
 
   appendToLeasedFile: ({ client, file, leaseHolder }) => ({

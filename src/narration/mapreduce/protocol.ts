@@ -5,7 +5,7 @@ import { hdfsClientSentences } from '../hdfs/clientSentences.ts'
 import { datanodeSentences } from '../hdfs/datanodeSentences.ts'
 import { hdfsTimelineMarks } from '../hdfs/milestones.ts'
 import { namenodeSentences } from '../hdfs/namenodeSentences.ts'
-import { withCrashedSenderCaveat } from '../hdfs/story/crashedSender.ts'
+import { listCrashedSenderKeySteps } from '../hdfs/story/crashedSender.ts'
 import { hdfsStory } from '../hdfs/story/hdfsStory.ts'
 import type { LabStory } from '../story/labStory.ts'
 import { jobClientSentences } from './clientSentences.ts'
@@ -23,12 +23,11 @@ const storyOf = ({ scenario }: FinishedJobRun): LabStory<FinishedJobRun> =>
 
 /** The lab has two topics: a scenario without input runs only HDFS. */
 const story: LabStory<FinishedJobRun> = {
-  keySteps: (run) => storyOf(run).keySteps(run),
+  keySteps: (run) => [...listCrashedSenderKeySteps(run.recording), ...storyOf(run).keySteps(run)],
   essentialKeySteps: choosePlacementKeySteps,
   describeView: describeSelectedViewOfJob,
-  conclude: (run) => withCrashedSenderCaveat(storyOf(run).conclude(run), run.recording),
-  outcome: (run) => storyOf(run).outcome(run),
-  measure: (run) => storyOf(run).measure(run),
+  outcome: (run, invariants) => storyOf(run).outcome(run, invariants),
+  workloadSettings: ['input', 'job', 'words'],
   suggest: (run) => storyOf(run).suggest?.(run),
   secondsUntilConsequence: (run) => storyOf(run).secondsUntilConsequence?.(run),
 }

@@ -44,13 +44,21 @@ export const getNumericSuffix = (name: string): string | undefined => /(\d+)$/.e
  */
 export function formatMesosTask(world: World | undefined, framework: Address, task: string): string {
   const cluster = world as MesosWorld | undefined
-  if (cluster === undefined || !/^task \d+$/.test(task)) {
-    if (/^task\b|^\p{L}+ \d/iu.test(task)) return task
-    return /\btask\b/i.test(task) ? `the ${task}` : `task ${task}`
-  }
+  if (cluster === undefined || !NUMBERED_TASK.test(task)) return formatNamedTask(task)
   const names = mesosNodesWithRole(cluster, 'framework').map(([name]) => name)
   const letters = abbreviateFrameworkName(String(framework), names)
-  return `task ${formatMesosTaskLabel({ letters }, task, frameworkStateOf(cluster, framework)?.tasks[task]?.job)}`
+  return formatMesosTaskByLetters(letters, task, frameworkStateOf(cluster, framework)?.tasks[task]?.job)
+}
+
+const NUMBERED_TASK = /^task \d+$/
+
+/** Like `formatMesosTask`, but without a search through all nodes, which is too slow for thousands of tasks. */
+export const formatMesosTaskByLetters = (letters: string, task: string, job?: string | null): string =>
+  NUMBERED_TASK.test(task) ? `task ${formatMesosTaskLabel({ letters }, task, job)}` : formatNamedTask(task)
+
+function formatNamedTask(task: string): string {
+  if (/^task\b|^\p{L}+ \d/iu.test(task)) return task
+  return /\btask\b/i.test(task) ? `the ${task}` : `task ${task}`
 }
 
 /** Returns the label of a message with the task names of the figure: "run(H1)". */

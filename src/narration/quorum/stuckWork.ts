@@ -139,7 +139,7 @@ function explainFailure(
 
 const NO_QUORUM = say`it did not reach a quorum`
 
-export const explainUndeliveredHints = (world: QuorumWorld, config: QuorumConfig): BlockedWorkExplanation[] =>
+const explainUndeliveredHints = (world: QuorumWorld, config: QuorumConfig): BlockedWorkExplanation[] =>
   findUndeliveredHints(world).map((item) => suggestHintDelivery(item, world, config))
 
 interface HeldHint {

@@ -3,19 +3,22 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { catchUserCodeError, UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { type DescribedCause, describeCauses } from '../causes/describeCauses.ts'
+import type { TestedRun } from '../causes/experiment.ts'
 import { withExperiments } from '../causes/runExperiments.ts'
 import { narrateStep } from '../stepSentence.ts'
+import { concludeRun } from './concludeRun.ts'
 import { findFirstOutdatedStep } from './editDescription.ts'
 import { createFinishedRun } from './finishedRun.ts'
 import { locateKeySteps, shortenKeyStepHeadline } from './keyStepClaims.ts'
-import type { AnyProtocol, FinishedRun } from './labStory.ts'
-import { concludeRun, findWrittenHeadline, tellStoryOfRun, withEssentialKeySteps } from './tellStory.ts'
+import type { AnyProtocol } from './labStory.ts'
+import { findWrittenHeadline, tellStoryOfRun, withEssentialKeySteps } from './tellStory.ts'
 
 /** The key steps and the conclusion of a run, as the page shows them. */
 export interface ExplanationOfRun {
   readonly keySteps: readonly { readonly step: number; readonly label: string; readonly headline: string }[]
   readonly conclusion: string
-  readonly causes: readonly { readonly change: string; readonly matters: boolean }[]
+  readonly causes: readonly DescribedCause[]
 }
 
 /** Events without a delay can trigger each other forever after a violation. */
@@ -47,11 +50,13 @@ export function explainRecordedRun(
   )
 }
 
-export function explainFinishedRun(protocol: AnyProtocol, run: FinishedRun): ExplanationOfRun {
+export function explainFinishedRun(protocol: AnyProtocol, tested: TestedRun): ExplanationOfRun {
+  const { run } = tested
   const { scenario, recording, builtIn } = run
+  const conclusion = concludeRun(protocol, tested)
   const written = withEssentialKeySteps(protocol, recording, locateKeySteps(recording, scenario.beats ?? [], true))
   const changedAtStep = scenario.beats?.length ? findFirstOutdatedStep(scenario, builtIn) : 0
-  const keySteps = tellStoryOfRun(protocol, run, written, changedAtStep).map((keyStep) => {
+  const keySteps = tellStoryOfRun(protocol, run, written, changedAtStep, conclusion).map((keyStep) => {
     const { step, definition } = keyStep
     const event = recording.step(step)
     const headline = sentenceToText(
@@ -62,6 +67,5 @@ export function explainFinishedRun(protocol: AnyProtocol, run: FinishedRun): Exp
     // A claim whose checks fail is not shown, so it must not become the label either.
     return { step, label: definition.label ?? shortenKeyStepHeadline(headline), headline }
   })
-  const causes = run.experiments.map(({ change, matters }) => ({ change: sentenceToText(change.name), matters }))
-  return { keySteps, conclusion: sentenceToText(concludeRun(protocol, run)?.says ?? []), causes }
+  return { keySteps, conclusion: sentenceToText(conclusion?.says ?? []), causes: describeCauses(tested) }
 }

@@ -10,7 +10,7 @@ import {
 } from '../../engine/scenario/scenario.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import { hasEditedCode, producesSameRun, serializeRunParameters, serializeScenarioAction } from './editDescription.ts'
-import type { AnyProtocol, CauseExperiment, FinishedRun, ReportedFact, UserChange } from './labStory.ts'
+import type { AnyProtocol, FinishedRun, ReportedFact, UserChange } from './labStory.ts'
 
 /** Both limits keep the explanation of a run from blocking the page. */
 const MAX_STEPS_WITH_FACTS = 5_000
@@ -21,15 +21,18 @@ const MAX_STEPS_OF_ORIGINAL = 20_000
  *
  * @param scenario the scenario of the recording, including the user's actions.
  * @param builtIn the built-in scenario that the run is based on, if any.
+ * @param actionIds in a repetition of a run, the index that each action has in the full run.
  */
 export function createFinishedRun(
   protocol: AnyProtocol,
   scenario: Scenario,
   recording: Recording,
   builtIn?: Scenario,
-  experiments: readonly CauseExperiment[] = [],
+  actionIds: readonly number[] = [],
 ): FinishedRun {
   const before = findOriginalScenario(protocol, scenario, builtIn && withSameOmissions(builtIn, scenario))
+  const isFromBlank = isBlankScenarioName(scenario.basedOn)
+  const originalScenario = isFromBlank ? undefined : before
   let factsByKind: Map<string, ReportedFact<Fact>[]> | undefined
   const facts = (kind: string) => {
     if (recording.timelinePositionOf(recording.length) > MAX_STEPS_WITH_FACTS) return undefined
@@ -42,17 +45,20 @@ export function createFinishedRun(
     end: recording.frame(recording.length),
     changes: before === undefined ? [] : findUserChanges(scenario, before, recording),
     builtIn,
-    originalScenario: before,
-    experiments,
+    originalScenario,
     get original() {
-      const original = before && recordOriginalRun(protocol, before)
+      const original = originalScenario && recordOriginalRun(protocol, originalScenario)
       // Code with other nodes is another protocol, which cannot be compared.
       const hasOtherNodes = original?.recording.addressesAt(0).join() !== recording.addressesAt(0).join()
       return original && hasOtherNodes && hasEditedCode(protocol, scenario, original.scenario) ? undefined : original
     },
+    idOfAction: (index) => actionIds[index] ?? index,
     facts: facts as FinishedRun['facts'],
   }
 }
+
+/** Each lab has a scenario `LAB-new`, from which users build their own runs. */
+export const isBlankScenarioName = (name: string | undefined): boolean => /^[a-z]+-new$/.test(name ?? '')
 
 const shortenedLessons = new WeakMap<Scenario, Scenario>()
 

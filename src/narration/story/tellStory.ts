@@ -6,8 +6,9 @@ import { ascendingBy, isNotUndefined } from '../../engine/text/collections.ts'
 import { capitalize } from '../../engine/text/plural.ts'
 import { changedValueInSentence, say } from '../sentence.ts'
 import { narrateStep, nodeNounPhrase } from '../stepSentence.ts'
+import { type Conclusion, describeUserCodeFailure } from './concludeRun.ts'
 import { type KeyStepWithStepNumber, parseKeyStepHeadline } from './keyStepClaims.ts'
-import type { AnyProtocol, Conclusion, FinishedRun, StoryStep, UserChange } from './labStory.ts'
+import type { AnyProtocol, FinishedRun, StoryStep, UserChange } from './labStory.ts'
 
 /** Of many actions, only the first and the latest ones become key steps. */
 const MAX_LATEST_CHANGES = 2
@@ -26,6 +27,7 @@ export function tellStoryOfRun(
   run: FinishedRun,
   written: readonly KeyStepWithStepNumber[],
   changedAtStep: number,
+  conclusion: Conclusion | undefined,
 ): KeyStepWithStepNumber[] {
   const { recording } = run
   const byStep = new Map<number, StoryStep>()
@@ -42,7 +44,6 @@ export function tellStoryOfRun(
   for (const undoing of describeScriptedRecoveries(run)) byStep.set(undoing.step, undoing)
   // If the lab names a step twice, its first choice wins.
   for (const chosen of (protocol.story?.keySteps(run) ?? []).toReversed()) byStep.set(chosen.step, chosen)
-  const conclusion = concludeRun(protocol, run)
   if (conclusion !== undefined && !conclusion.awaitsUser && recording.length > 0)
     byStep.set(recording.length, {
       step: recording.length,
@@ -123,30 +124,6 @@ export function labelUserChange({ action, step: { kind, node, milestone } }: Use
     return `${name} ${kind === 'crash' ? 'crashes' : 'recovers'}`
   }
   return CHANGE_LABELS[kind] ?? milestone?.label ?? capitalize(action.do.replace(/_|(?=[A-Z])/g, ' ').toLowerCase())
-}
-
-const conclusions = new WeakMap<FinishedRun, Conclusion | undefined>()
-
-/** Returns the outcome of a run and its cause. Returns undefined if the recording stops before the run ends. */
-export function concludeRun(protocol: AnyProtocol, run: FinishedRun): Conclusion | undefined {
-  if (!run.recording.complete) return undefined
-  if (!conclusions.has(run)) {
-    const failure = describeUserCodeFailure(protocol, run.recording)
-    const conclusion: Conclusion | undefined = failure
-      ? { kind: 'userCodeFailed', says: failure }
-      : protocol.story?.conclude(run)
-    // The figure never goes back before the user's last change, because that change would seem to have no effect.
-    const changedAt = run.changes.findLast(({ action }) => action.do !== 'advance')?.step.index ?? 0
-    const hidesChange = conclusion?.moment !== undefined && conclusion.moment.step < changedAt
-    conclusions.set(run, hidesChange ? { ...conclusion, moment: undefined, lostMessage: undefined } : conclusion)
-  }
-  return conclusions.get(run)
-}
-
-/** If a function that the user wrote, such as a map function, has failed by the end of the run, returns the error. */
-export function describeUserCodeFailure(protocol: AnyProtocol, recording: Recording): Sentence | undefined {
-  const failure = recording.complete && protocol.progress?.userCodeFailure?.(recording.frame(recording.length))
-  return failure ? [sentenceToText(failure.says).replace(/[.]?$/, '.')] : undefined
 }
 
 /** Returns an author's headline, unless its checks fail in this run or a function that the user wrote fails. */

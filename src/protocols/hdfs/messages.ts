@@ -100,6 +100,8 @@ type FileAndBlockMessage = UnionByKind<{
   heartbeat: {
     blocks?: readonly BlockId[]
     isBack?: true
+    /** Set if no ping has prompted the heartbeat, so that it does not shift the names of the other heartbeats. */
+    stableName?: 'unpromptedHeartbeat'
     /** Set if the datanode omits the block report, because it stores part of a file with very many blocks. */
     skipsReport?: true
     /** The current length and stamp (version number) of each block to which records were appended. */

@@ -177,10 +177,11 @@ export interface HdfsFileBeingWritten {
 export interface WriteLease {
   readonly holder: Address
   /**
-   * One entry for each block of the file. `targets` are the datanodes that the namenode chose for the block.
-   * `reportedBy` are the datanodes that have reported storing it.
+   * One entry for each block of the file. `targets` are the datanodes that the namenode chose for the block. Once
+   * the block is finished, block reports and re-replication update them. `reportedBy` are the datanodes that have
+   * reported storing it.
    */
-  blocks: { readonly bytes: number; readonly targets: readonly string[]; reportedBy: string[] }[]
+  blocks: { readonly bytes: number; targets: readonly string[]; reportedBy: string[] }[]
   /** The disk space that a large file already takes on each datanode, in bytes. Absent for a file with contents. */
   reserved?: Record<string, number>
 }
@@ -188,7 +189,7 @@ export interface WriteLease {
 /** Why a write lease ended early. After an expired lease, the namenode closed the file at a length of `bytes`. */
 type RevokedLease = { readonly cause: 'expired'; readonly bytes: number } | { readonly cause: 'deleted' }
 
-interface TrackedDatanode {
+export interface TrackedDatanode {
   readonly rack: string
   /** The disk capacity in bytes. Absent if the scenario sets no limit. */
   readonly disk?: number

@@ -137,6 +137,8 @@ export type MapReduceCommand =
   | { readonly do: 'rebalance' }
   /** To a datanode: start sending heartbeats. To the namenode: start monitoring them. */
   | { readonly do: 'beat' }
+  /** To a datanode: send one heartbeat, which is due although no ping has arrived. */
+  | { readonly do: 'heartbeat' }
 
 /** A user's HDFS request, given to the client or a worker. */
 export type HdfsUserCommand =

@@ -10,6 +10,7 @@ import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { sumOverItems } from '../collections.ts'
 import { checkAppendedAtLeastOnce, findFilesReadIncorrectly } from '../hdfs/checks/invariants.ts'
+import { dueHeartbeatCommands } from '../hdfs/datanode/dueHeartbeats.ts'
 import { formatFileSize } from '../hdfs/fileData.ts'
 import { namenodeRole } from '../hdfs/namenode/namenode.ts'
 import {
@@ -168,8 +169,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
   result: mapReduceResult,
   script: {
     skipsAction: mapReduceSkipsAction,
-    // With a job, datanodes send heartbeats in response to the master's pings. Without a job, they must start their own
-    // timers.
+    // With a job, the datanodes' heartbeats share the steps of the master's pings. Without a job, the datanodes must
+    // start their own timers.
     startupInstructions: ({ config }) => {
       const { input, workers } = config
       if (input !== undefined) return []
@@ -184,6 +185,7 @@ export const mapReduceProtocol: MapReduceProtocol = {
         (isNodeUp(world, MAPREDUCE_MASTER) && isJobRunning(cluster)) || shouldWaitForBlockMaintenance(world, cluster)
       )
     },
+    afterEvent: dueHeartbeatCommands,
     whenSettled: nextBlockMaintenanceStartCommand,
     shouldStopWaiting: isRepairBlockedByPartition,
   },

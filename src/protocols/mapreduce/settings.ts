@@ -117,7 +117,7 @@ export function mapReduceSettingsOf(
     slowstart: config.slowstart,
     speculative: config.speculative,
     heartbeat_us: secondsToMicroseconds(config.heartbeat_s),
-    patience: Math.max(1, Math.ceil(config.timeout_s / config.heartbeat_s)),
+    patience: toleratedMissedHeartbeats(config),
     replyTimeout: (bytes, hops = 1) => hops * (timeout_us + 2 * transfer_us(bytes)),
     blockMoveTime,
     mapTime: (bytes, speed) => work_us(bytes / read_mb_s + bytes / map_mb_s, speed),
@@ -170,4 +170,9 @@ export function fileDataBytesInMessage(message: MapReduceMessage): number {
     default:
       return 0
   }
+}
+
+/** Returns the value of `MapReduceSettings.patience`. */
+export function toleratedMissedHeartbeats({ timeout_s, heartbeat_s }: MapReduceConfig): number {
+  return Math.max(1, Math.ceil(timeout_s / heartbeat_s))
 }

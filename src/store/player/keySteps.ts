@@ -2,16 +2,14 @@ import { keyStepWithoutKind } from '../../engine/lecture/lecture.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
+import { describeUserCodeFailure } from '../../narration/story/concludeRun.ts'
 import { type KeyStepWithStepNumber, locateKeySteps } from '../../narration/story/keyStepClaims.ts'
-import {
-  describeUserCodeFailure,
-  findWrittenHeadline,
-  tellStoryOfRun,
-  withEssentialKeySteps,
-} from '../../narration/story/tellStory.ts'
+import { findWrittenHeadline, tellStoryOfRun, withEssentialKeySteps } from '../../narration/story/tellStory.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
-import { finishedRunOf, testedRuns } from '../session/finishedRunOf.ts'
+import { askedMeasureOf } from '../session/askedQuestion.ts'
+import { conclusionOf, experimentResults } from '../session/conclusionOf.ts'
+import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { firstStepChangedByUser, NO_CHANGED_STEP } from '../session/firstStepChangedByUser.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
@@ -22,8 +20,9 @@ export const KEY_STEPS_MODE_THRESHOLD_STEPS = 25
 interface CacheEntry {
   readonly length: number
   readonly isRecording: boolean
-  /** The cause experiments change the conclusion. */
+  /** The cause experiments and the user's question change the conclusion. */
   readonly isTested: boolean
+  readonly measure: string | undefined
   readonly lecture: LectureKeySteps | undefined
   readonly keySteps: readonly KeyStepWithStepNumber[]
 }
@@ -65,9 +64,9 @@ export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber
   const { scenario, recording, length, isRecording } = opened
   const lecture = lectureKeyStepsOf(opened)
   const known = cache.get(recording)
-  const isTested = testedRuns.has(recording)
+  const [isTested, measure] = [experimentResults.has(recording), askedMeasureOf(opened)]
   const isSameRun = known?.length === length && known.isRecording === isRecording && known.isTested === isTested
-  if (isSameRun && known.lecture === lecture) return known.keySteps
+  if (isSameRun && known.measure === measure && known.lecture === lecture) return known.keySteps
   const listed = lecture?.stop.beats ?? scenario.beats ?? []
   const located = keepEndBeforeAppendedActions(opened, locateKeySteps(recording, listed, !isRecording))
   const written = lecture
@@ -78,8 +77,8 @@ export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber
   const keySteps =
     changedAtStep === NO_CHANGED_STEP || isRecording || scenario.goal !== undefined
       ? written.filter(({ step }) => step < changedAtStep)
-      : tellStoryOfRun(opened.protocol, finishedRunOf(opened), written, changedAtStep)
-  cache.set(recording, { length, isRecording, isTested, lecture, keySteps })
+      : tellStoryOfRun(opened.protocol, finishedRunOf(opened), written, changedAtStep, conclusionOf(opened))
+  cache.set(recording, { length, isRecording, isTested, measure, lecture, keySteps })
   return keySteps
 }
 

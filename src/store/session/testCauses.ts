@@ -1,21 +1,20 @@
 import { useEffect } from 'react'
 import type { Recording } from '../../engine/record/recording.ts'
-import { concludeRun } from '../../narration/story/tellStory.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import { isEmbeddedWithAllMessages } from '../embedded.ts'
 import { showLoadErrorNotice } from '../notices.ts'
 import { keyStepsOfRun } from '../player/keySteps.ts'
 import { useStoreSelector } from '../runStore.ts'
-import { finishedRunOf, testedRuns } from './finishedRunOf.ts'
+import { conclusionOf, experimentResults, testedRunOf } from './conclusionOf.ts'
 import type { LoadedRun } from './openRun.ts'
 import { getRunOfMainSession, mainSession } from './session.ts'
 
 /** @param isShownAnyway whether the conclusion is on screen although it is not the last headline. */
 function awaitsExperiments(opened: LoadedRun, isShownAnyway = false): boolean {
-  const { protocol, recording, isRecording } = opened
-  if (isRecording || !recording.complete || isEmbeddedWithAllMessages || testedRuns.has(recording)) return false
+  const { recording, isRecording } = opened
+  if (isRecording || !recording.complete || isEmbeddedWithAllMessages || experimentResults.has(recording)) return false
   if (!isShownAnyway && !keyStepsOfRun(opened).at(-1)?.isDerived) return false
-  const conclusion = concludeRun(protocol, finishedRunOf(opened))
+  const conclusion = conclusionOf(opened)
   return conclusion !== undefined && !conclusion.awaitsUser && conclusion.kind !== 'userCodeFailed'
 }
 
@@ -28,15 +27,17 @@ export async function testCausesOfMainRun(isShownAnyway = false): Promise<void> 
   const { protocol, recording } = opened
   const isOpen = () => getRunOfMainSession()?.recording === recording
   const test = async () => {
-    const run = finishedRunOf(opened)
+    const untested = testedRunOf(opened)
     const testing = await import('./testCausesInSlices.ts').catch(
       () => void showLoadErrorNotice('the causes of this run'),
     )
-    const tested = testing ? await testing.testCausesInSlices(protocol, run, isOpen) : { run, isTooLarge: false }
+    const results = testing
+      ? await testing.testCausesInSlices(protocol, untested, isOpen)
+      : { tested: untested, isTooLarge: false }
     testsInProgress.delete(recording)
     // If Undo returns to the replaced run, its experiments start again.
-    if (tested === undefined) return
-    testedRuns.set(recording, tested)
+    if (results === undefined) return
+    experimentResults.set(recording, results)
     // The frame stays the same, because a new frame would cancel the user's drag.
     if (isOpen()) mainSession.setState(({ opened: now }) => ({ opened: now && { ...now } }))
   }

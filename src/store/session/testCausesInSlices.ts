@@ -1,17 +1,17 @@
-import { listRunChanges } from '../../narration/causes/listRunChanges.ts'
+import type { TestedRun } from '../../narration/causes/experiment.ts'
 import { testCausesOfRun } from '../../narration/causes/runExperiments.ts'
-import type { AnyProtocol, FinishedRun } from '../../narration/story/labStory.ts'
+import type { AnyProtocol } from '../../narration/story/labStory.ts'
 import { whenAnimationEnds } from '../player/stepAnimation.ts'
-import type { TestedRun } from './finishedRunOf.ts'
+import type { ExperimentResults } from './conclusionOf.ts'
 import { SLICE_ms, yieldThen } from './recordInSlices.ts'
 
 /** Runs the cause experiments in short time slices. Resolves to undefined as soon as `isWanted` returns false. */
 export async function testCausesInSlices(
   protocol: AnyProtocol,
-  run: FinishedRun,
+  untested: TestedRun,
   isWanted: () => boolean,
-): Promise<TestedRun | undefined> {
-  const testing = testCausesOfRun(protocol, run)
+): Promise<ExperimentResults | undefined> {
+  const testing = testCausesOfRun(protocol, untested)
   try {
     for (;;) {
       await whenAnimationEnds()
@@ -19,7 +19,7 @@ export async function testCausesInSlices(
       if (!isWanted()) return undefined
       for (const end = performance.now() + SLICE_ms; performance.now() < end; ) {
         const { done, value } = testing.next()
-        if (done) return { run: value, isTooLarge: value === run && listRunChanges(protocol, run).length > 0 }
+        if (done) return { tested: value ?? untested, isTooLarge: value === undefined }
       }
     }
   } catch (error) {
@@ -27,6 +27,6 @@ export async function testCausesInSlices(
     setTimeout(() => {
       throw error
     })
-    return { run, isTooLarge: false }
+    return { tested: untested, isTooLarge: false }
   }
 }

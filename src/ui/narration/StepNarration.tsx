@@ -1,4 +1,3 @@
-import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import {
@@ -21,15 +20,13 @@ interface StepNarrationProps {
   opened: LoadedRun
   /** Replaces the key step's headline. */
   headline?: string
-  /** Replaces the conclusion on screen, because the outcome's card shows the rest. */
-  shortConclusion?: Sentence | undefined
 }
 
 /**
  * The sentence above the figure. It is the first of these that exists: a preview of the user's pending action, a
  * question or task for the user, the error of a failed user function, the key step's headline, or a description of the event.
  */
-export function StepNarration({ opened, headline, shortConclusion }: StepNarrationProps) {
+export function StepNarration({ opened, headline }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
   const task = useLectureTask()
@@ -62,7 +59,7 @@ export function StepNarration({ opened, headline, shortConclusion }: StepNarrati
   return (
     <Narration
       isOutdated={heldStep !== undefined && task === undefined}
-      sentence={shortConclusion && sentence === currentConclusion(opened) ? shortConclusion : sentence}
+      sentence={sentence}
       spoken={isLoading ? [] : sentence}
     />
   )

@@ -1,10 +1,9 @@
 import { useMemo, useState } from 'react'
 import { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { concludeRun } from '../../narration/story/tellStory.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
-import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
+import { conclusionOf } from '../../store/session/conclusionOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /** The choice between the earlier event that a run's outcome is about, and the end of the run. */
@@ -24,9 +23,9 @@ export function useOutcomeMoment<State>(opened: LoadedRun<State>): [Frame<State>
   // A task's sentence is its instruction, and the student acts on the last frame.
   const hasActivity = useCurrentLectureStopStore((stop) => stop.hasActivity)
   return useMemo(() => {
-    const { protocol, recording, frame } = opened
+    const { recording, frame } = opened
     const isOutcome = !hasActivity && currentConclusion(opened) !== undefined
-    const { moment, lostMessage } = (isOutcome && concludeRun(protocol, finishedRunOf(opened))) || {}
+    const { moment, lostMessage } = (isOutcome && conclusionOf(opened)) || {}
     const featureLoss = (one: Frame<State>) =>
       lostMessage === undefined ? one : new Frame(recording, one.cursor, one.revealsFuture, [lostMessage])
     if (moment === undefined) return [featureLoss(frame), undefined]

@@ -66,5 +66,5 @@ export const speakerView = {
 export const SENTENCES_WITH_W_1 = {
   write: 'it needs W = 1 acknowledgment',
   read: 'The first read',
-  outcome: 'A read can miss an acknowledged write',
+  outcome: 'read can miss an acknowledged write',
 }

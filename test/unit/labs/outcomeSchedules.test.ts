@@ -1,12 +1,10 @@
 import { expect, test } from 'vitest'
 import { buildOutcomeScheduleChart } from '../../../src/labs/mapreduce/diagrams/outcomeScheduleChart.ts'
 import { buildMesosRunSchedule } from '../../../src/labs/mesos/layout/runSchedule.ts'
-import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { concludeRun } from '../../../src/narration/story/tellStory.ts'
 import { createTimeAxis } from '../../../src/ui/diagram/timeAxis.ts'
 import { changeLesson, dropInLesson } from '../../support/changedRuns.ts'
 
-const showsSchedule = ({ run }) => concludeRun(getLoadedProtocol(run.scenario.lab), run).show?.schedule === true
+const showsSchedule = ({ show }) => show?.schedule === true
 const crash = (name, node, at_ms) => changeLesson(name, { actions: [{ do: 'crash', node, at_ms }] })
 const barsOf = ({ rows }, title) => rows.find(({ titles }) => titles.includes(title)).bars
 const summarize = (bars) => bars.map(({ labels, from_s, to_s }) => [labels[0], Math.round(from_s), Math.round(to_s)])
@@ -49,9 +47,10 @@ test.each(['mesos-drf-contended', 'mesos-drf-priority'])(
   (name) => {
     const actions = [{ do: 'crash', node: 'A', at_ms: 500 }]
     const { suggestion, conclusion } = changeLesson(name, { actions })
-    expect(conclusion).toContain('The run ends before the master notices')
+    expect(conclusion).toContain('so the offered resources stay locked')
     const longer = changeLesson(name, { actions, edit: (old) => ({ ...old, until_ms: suggestion.until_ms }) })
-    expect(longer.conclusion).toMatch(/B started [34].*offered to A stayed locked.*60 s/)
+    expect(longer.reading('started:B')).toMatch(/^[34] of 6/)
+    expect(longer.answer(suggestion.measure)).toMatch(/^The agents start \d tasks instead of \d+, because A crashed/)
     expect(longer.run.original.scenario.until_ms).toBe(suggestion.until_ms)
     expect(longer.suggestion?.until_ms).toBeUndefined()
   },
@@ -61,7 +60,7 @@ test('the schedule of a job with a crashed worker ends at the time in the table'
   const changed = crash('mapreduce-word-count', 'w1', 2000)
   const chart = buildOutcomeScheduleChart(changed.run, 950)
   expect(showsSchedule(changed)).toBe(true)
-  expect(chart.now_s).toBeCloseTo(Number.parseFloat(changed.measures.at(-2).value), 1)
+  expect(chart.now_s).toBeCloseTo(Number.parseFloat(changed.reading('jobTime')), 1)
   expect(barsOf(chart, 'w1')).toMatchObject([
     { look: 'failed', to_s: 2 },
     { from_s: 2, to_s: chart.now_s, labels: ['Crashed', '✕'] },

@@ -1,18 +1,16 @@
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
+import { trySuggestion } from '../../../src/app/outcome/askedQuestion.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { concludeRun } from '../../../src/narration/story/tellStory.ts'
+import { findOutcomeValue } from '../../../src/narration/story/outcome.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
-import { finishedRunOf } from '../../../src/store/session/finishedRunOf.ts'
+import { conclusionOf, testedRunOf } from '../../../src/store/session/conclusionOf.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { factsAfterSuggestion } from '../../support/lessons.ts'
 
 const labLessons = await Promise.all(LABS.map(async (lab) => (await lab.load()).lessons))
-const withoutAnswer = labLessons.flatMap((lessons) =>
-  Object.entries(lessons.byScenario)
-    .filter(([, { suggestion }]) => !suggestion.answer)
-    .map(([name, { suggestion }]) => ({ name, lessons, opensPath: 'path' in suggestion })),
+const suggestions = labLessons.flatMap((lessons) =>
+  Object.entries(lessons.byScenario).map(([name, { suggestion }]) => ({ name, lessons, ...suggestion })),
 )
 
 beforeAll(() => {
@@ -22,19 +20,19 @@ beforeAll(() => {
 })
 afterAll(() => vi.unstubAllGlobals())
 
-test('every suggestion that opens another scenario or page has a written answer', () => {
-  expect(withoutAnswer.filter(({ opensPath }) => opensPath).map(({ name }) => name)).toEqual([])
+test('every suggestion names the value that answers it, or has a written answer', () => {
+  expect(suggestions.filter(({ measure, answer }) => !measure && !answer).map(({ name }) => name)).toEqual([])
 })
 
-test.each(withoutAnswer.filter(({ opensPath }) => !opensPath))(
-  'the suggestion of $name has no written answer, so it leads to a new conclusion',
+test.each(suggestions.filter(({ measure }) => measure))(
+  'the conclusion after the suggestion of $name starts with $measure',
   { tags: ['slow'] },
-  async ({ name, lessons }) => {
+  async ({ name, lessons, measure }) => {
     await loadBuiltInScenario(name)
-    await factsAfterSuggestion(lessons, name)
+    await factsAfterSuggestion(lessons, name, trySuggestion)
     const { opened } = mainSession.getState()
-    const run = finishedRunOf(opened)
-    const [before, after] = [run.original, run].map((each) => sentenceToText(concludeRun(opened.protocol, each).says))
-    expect(after).not.toBe(before)
+    const answer = findOutcomeValue(testedRunOf(opened).outcome, measure)
+    expect(answer).toBeDefined()
+    expect(conclusionOf(opened).statements[0].value.id).toBe(answer.id)
   },
 )

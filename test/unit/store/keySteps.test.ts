@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest'
 import { prepareScenarioForExport } from '../../../src/app/export/shownKeySteps.ts'
+import { trySuggestion } from '../../../src/app/outcome/askedQuestion.ts'
 import { describeChangesOfRun } from '../../../src/app/outcome/describeChanges.ts'
 import { validateScenario } from '../../../src/engine/scenario/parse.ts'
 import { toScenarioDocument } from '../../../src/engine/scenario/scenario.ts'
@@ -236,7 +237,7 @@ describe('an edited built-in scenario', () => {
   test('a Mesos suggestion shows the placed tasks in the schedule', async () => {
     const name = 'mesos-blue-file'
     await openBuiltIn(name)
-    mesosLessons.byScenario[name].suggestion.run()
+    trySuggestion(mesosLessons.byScenario[name].suggestion)
     await recorded()
     const { tasks } = opened().protocol.result(opened().frame)
     const placed = tasks.filter(({ agent }) => agent !== null)

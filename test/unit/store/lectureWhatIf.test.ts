@@ -9,8 +9,9 @@ import { keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
 import { setLectureKeySteps } from '../../../src/store/player/lectureKeySteps.ts'
 import { switchSteppingMode } from '../../../src/store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../../src/store/presentedStop.ts'
+import { experimentResults } from '../../../src/store/session/conclusionOf.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
-import { finishedRunOf, testedRuns } from '../../../src/store/session/finishedRunOf.ts'
+import { finishedRunOf } from '../../../src/store/session/finishedRunOf.ts'
 import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
 import { performAction } from '../../../src/store/session/performAction.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
@@ -165,16 +166,16 @@ describe('the cause experiments of the page', { tags: ['slow'] }, () => {
     const testing = testCausesOfMainRun()
     mainSession.getState().undo()
     await testing
-    expect(testedRuns.has(recording)).toBe(false)
+    expect(experimentResults.has(recording)).toBe(false)
     mainSession.getState().redo()
     await testCausesOfMainRun()
-    expect(testedRuns.get(recording).isTooLarge).toBe(false)
+    expect(experimentResults.get(recording).isTooLarge).toBe(false)
   })
 
   test('report a run with too many changes', async () => {
     await showScreen('lecture-1', 'node-50-joins', 0)
     await act(Array.from({ length: 13 }, (_, i) => ({ do: i % 2 ? 'recover' : 'crash', node: 58 })))
     await testCausesOfMainRun()
-    expect(testedRuns.get(opened().recording)).toMatchObject({ isTooLarge: true, run: { experiments: [] } })
+    expect(experimentResults.get(opened().recording)).toMatchObject({ isTooLarge: true, tested: { experiments: [] } })
   })
 })

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
-import { compareWithOriginalRun } from '../../../store/session/compareWithOriginalRun.ts'
+import { outcomeTableOf } from '../../../store/session/conclusionOf.ts'
 import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { HeldChildren } from '../../../ui/stage/HoldStillDuringAnimation.tsx'
 import { isFingerTableLong } from '../layout/fingerTableLayout.ts'
@@ -41,7 +41,7 @@ export function ChordAside({ scene, opened, onPointAtFingers }: ChordAsideProps)
   const { scenario } = opened
   const { bits } = scenario.config
   // If any fact of the outcome has a note, the notes replace the cards.
-  const facts = useMemo(() => (hasNotes ? compareWithOriginalRun(opened) : []), [hasNotes, opened])
+  const facts = hasNotes ? outcomeTableOf(opened).rows : []
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const warning = wrongAnswer && (
     <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>

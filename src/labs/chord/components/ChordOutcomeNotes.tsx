@@ -1,4 +1,4 @@
-import type { RunMeasure } from '../../../narration/story/labStory.ts'
+import type { OutcomeRow } from '../../../narration/causes/outcomeTable.ts'
 import { formatSvgPoint } from '../../../scene/graphics/geometry.ts'
 import { FactNumber } from '../../../ui/stage/FactNumber.tsx'
 import { layOutOutcomeNotes } from '../layout/outcomeNotes.ts'
@@ -7,7 +7,7 @@ import type { ChordScene } from '../scene.ts'
 import styles from './ChordStage.module.css'
 
 interface ChordOutcomeNotesProps {
-  facts: readonly RunMeasure[]
+  facts: readonly OutcomeRow[]
   scene: ChordScene
   aside: RingAsideLayout
 }
@@ -18,11 +18,11 @@ export function ChordOutcomeNotes({ facts, scene, aside }: ChordOutcomeNotesProp
   return (
     <>
       <ul className={styles.notes} data-outcome-notes>
-        {notes.map(({ fact: { label, value, note, isBad }, number, y, leader }) => (
+        {notes.map(({ fact: { label, text, note, isBad }, number, y, leader }) => (
           <li key={label} style={{ top: y - aside.y }}>
             <FactNumber number={number} isBad={isBad} />
             <p>
-              <b className={leader && styles.withLeader}>{note?.title ?? label}</b> {note?.text ?? value}
+              <b className={leader && styles.withLeader}>{note?.title ?? label}</b> {note?.text ?? text}
             </p>
           </li>
         ))}

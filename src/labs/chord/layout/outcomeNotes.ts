@@ -1,5 +1,5 @@
 import { greatest, least, sort } from 'd3-array'
-import type { RunMeasure } from '../../../narration/story/labStory.ts'
+import type { OutcomeRow } from '../../../narration/causes/outcomeTable.ts'
 import { toFigurePoint, toScreenPoint } from '../../../scene/graphics/figureSpace.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { spreadPositionsApart } from '../../../ui/chart/labels.ts'
@@ -8,7 +8,7 @@ import type { ChordRingShapes } from './ringShapes.ts'
 import type { RingAsideLayout } from './stageLayout.ts'
 
 export interface OutcomeNoteLayout {
-  readonly fact: RunMeasure
+  readonly fact: OutcomeRow
   /** The fact's number in the outcome's table. */
   readonly number: number
   /** The middle of the note's first line, in the scene's `textSpace`. */
@@ -23,7 +23,7 @@ const LEADER = { gap: 6, bend: 28 } as const
 
 /** Puts each note at the height of its evidence, on the left of the ring. */
 export function layOutOutcomeNotes(
-  facts: readonly RunMeasure[],
+  facts: readonly OutcomeRow[],
   { shapes, space, textSpace }: ChordScene,
   { x, y: top, width, height }: RingAsideLayout,
 ): OutcomeNoteLayout[] {
@@ -55,7 +55,7 @@ export function layOutOutcomeNotes(
 
 /** Returns the point on the left of a fact's only node, or of its lowest key. A leader never crosses the ring. */
 function findLeaderTarget(
-  { evidence = [], note }: RunMeasure,
+  { evidence = [], note }: OutcomeRow,
   { viewport, nodes, keys, captions = [] }: ChordRingShapes,
 ): Point | undefined {
   const key =

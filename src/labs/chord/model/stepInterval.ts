@@ -1,5 +1,5 @@
 import type { Step } from '../../../engine/record/step.ts'
-import { findUnavailableDhtKeys } from '../../../narration/dht/story/keyFindings.ts'
+import { findUnavailableDhtKeys } from '../../../narration/dht/story/keyValues.ts'
 import type { ChordFact } from '../../../protocols/chord/facts.ts'
 import { type DhtId, inHalfOpenInterval, inOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { ChordFrame } from '../typedRun.ts'

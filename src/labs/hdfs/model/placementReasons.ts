@@ -5,6 +5,7 @@ import { withoutItem } from '../../../engine/text/collections.ts'
 import { formatPlacementReason } from '../../../narration/hdfs/formatPlacementReason.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { liveDatanodesOfBlock } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
+import { findRepairableBlock } from '../../../protocols/hdfs/namenode/openFileBlocks.ts'
 import {
   chooseReplicaTargets,
   type ReplicaPlacementRequest,
@@ -46,9 +47,9 @@ export const formatPlacementCandidateStatus = ({ status, rack }: ReplicaPlacemen
  */
 export function evaluatePlacementCandidates(
   namenode: NamenodeState,
-  { file, index, copy }: UnderReplicatedBlock,
+  { block, copy }: UnderReplicatedBlock,
 ): ReplicaPlacementCandidate[] {
-  const info = namenode.files[file]?.[index]
+  const info = findRepairableBlock(namenode, block)
   if (copy === null || info === undefined) return []
   const names = Object.keys(namenode.datanodes)
   const has = withoutItem(liveDatanodesOfBlock(namenode, info), copy.to)

@@ -1,6 +1,7 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { FinishedJobRun } from '../../../narration/mapreduce/story/jobSummary.ts'
-import { findJobEnd, formatJobSeconds } from '../../../narration/story/jobFaults.ts'
+import { findJobEnd } from '../../../narration/story/jobFaults.ts'
+import { formatOutcomeTime } from '../../../narration/story/outcome.ts'
 import { countTimeChartSlots, type TimeChartBar } from '../../../ui/diagram/timeChartRows.ts'
 import { listWorkerEvents } from '../model/taskSchedule.ts'
 import { buildTaskScheduleChart } from './taskScheduleChart.ts'
@@ -19,7 +20,7 @@ export function buildOutcomeScheduleChart(
       ? events.findLast(({ kind, worker }) => kind === 'crash' && worker === node)?.time_s
       : undefined
   const before_us = original && findJobEnd(original)?.time_us
-  const marker = before_us ? { time_s: before_us / 1e6, label: `Original: ${formatJobSeconds(before_us)}` } : undefined
+  const marker = before_us ? { time_s: before_us / 1e6, label: `Original: ${formatOutcomeTime(before_us)}` } : undefined
   return {
     ...chart,
     rows: chart.rows.map((row) => ({

@@ -1,10 +1,10 @@
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import { haveSameItemsInOrder } from '../../../engine/text/collections.ts'
 import {
   type FinishedMesosRun,
   findMesosFinishTime,
   formatMesosSeconds,
-  hasSameMesosProgress,
   listMesosTaskHistories,
 } from '../../../narration/mesos/story/tasks.ts'
 import { labelMesosMessage } from '../../../narration/mesos/taskLabels.ts'
@@ -99,6 +99,18 @@ function nameCrashOfNewLeader(bar: TimeChartBar, i: number, bars: readonly TimeC
     : bar
 }
 
+/** Whether the tasks have come exactly as far as in the original run. */
+const hasSameProgress = (run: FinishedMesosRun): boolean =>
+  run.original !== undefined && haveSameItemsInOrder(describeProgress(run.original), describeProgress(run))
+
+/** Returns the finish time, or else the framework of each task that has started. */
+function describeProgress(run: FinishedMesosRun): string[] {
+  const tasks = listMesosTaskHistories(run)
+  const time_us = findMesosFinishTime(tasks)
+  if (time_us !== undefined) return [formatMesosSeconds(time_us)]
+  return tasks.flatMap(({ execution, framework }) => (execution ? framework : []))
+}
+
 const listCoordinators = (frame: MesosFrame): string[] =>
   [...mesosNodesWithRole(frame, 'master'), ...mesosNodesWithRole(frame, 'framework')].map(([name]) => name)
 
@@ -135,7 +147,7 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
       ]
     })
   // A wait of the master that has cost no time must not look like the cause of a delay.
-  const isHarmless = hasSameMesosProgress(run)
+  const isHarmless = hasSameProgress(run)
   const styles = getAllFrameworkStyles(frame)
   const rows: TimeChartRow[] = [
     ...[barsOf(NETWORK_ROW), ...messageFaults.map((bar) => [bar])].flatMap((bars) =>
@@ -164,7 +176,7 @@ export function buildMesosRunSchedule(run: FinishedMesosRun, frame: MesosFrame, 
   const rowHeight = height / sumTimeChartWeights(rows)
   if (rowHeight < MIN_ROW_HEIGHT) return undefined
   const emptyWeight = Math.min(1, EMPTY_ROW_HEIGHT / rowHeight)
-  const [finish_us, before_us] = [findMesosFinishTime(run), original && findMesosFinishTime(original)]
+  const [finish_us, before_us] = [run, original].map((one) => one && findMesosFinishTime(listMesosTaskHistories(one)))
   const marker =
     before_us === undefined || isHarmless
       ? undefined

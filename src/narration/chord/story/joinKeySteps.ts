@@ -8,7 +8,7 @@ import { listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
 import { changedValueInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { formatKeysForSentence } from '../phrases.ts'
-import type { FinishedChordRun } from './ringFindings.ts'
+import type { FinishedChordRun } from './chordRun.ts'
 
 /** More joins would crowd the timeline. */
 const MAX_JOINS = 2

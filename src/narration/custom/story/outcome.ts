@@ -1,84 +1,199 @@
-import { type Step, stateChangesOf } from '../../../engine/record/step.ts'
-import { catchUserCodeError, type UserCodeError } from '../../../engine/scenario/userCodeError.ts'
-import { cacheByIdentity } from '../../../protocols/collections.ts'
+// The outcome of any protocol: its own result, its invariants, how the run ends, and the fields of its nodes.
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
 import { shortenWithEllipsis } from '../../../protocols/custom/messages.ts'
-import { loadProtocolModule, runProtocolConclusion } from '../../../protocols/custom/runtime/protocolSandbox.ts'
+import { customPropertySuite } from '../../../protocols/custom/properties.ts'
+import { loadProtocolModule } from '../../../protocols/custom/runtime/protocolSandbox.ts'
 import type { ProtocolJsonValue } from '../../../protocols/custom/runtime/types.ts'
-import type { OutcomePart } from '../../story/labStory.ts'
-import { type FinishedCustomRun, readCustomRunHistory } from './runHistory.ts'
+import { viewCustomNode } from '../../../protocols/custom/view.ts'
+import { listAffectedSteps } from '../../causes/experimentEvidence.ts'
+import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { countWords } from '../../story/concludeRun.ts'
+import { parseKeyStepHeadline } from '../../story/keyStepClaims.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
+import { formatOutcomeTime, formatReading, textReading, timeReading } from '../../story/outcome.ts'
+import { explainWhichLimitEndedRun } from '../stoppedRun.ts'
+import { measureOwnResult } from './ownConclusion.ts'
+import {
+  type CustomValue,
+  type FinishedCustomRun,
+  findFirstViolation,
+  findUnmetEndCondition,
+  readCustomRunHistory,
+} from './runHistory.ts'
+import {
+  describeFieldChanges,
+  describeValuesRead,
+  listFieldChanges,
+  MAX_FIELD_VALUE_CHARACTERS,
+} from './stateClauses.ts'
 
-export interface NodeField {
-  readonly node: string
-  readonly label: string
-  readonly value: string
+/** Leaves space for the outcome and a short fault. */
+const MAX_MECHANISM_WORDS = 26
+
+export function measureCustomOutcome(run: FinishedCustomRun): CustomValue[] {
+  // A counterexample expects its property to be violated, and is about that one.
+  const wanted = `invariant:${run.scenario.expect.find(({ outcome }) => outcome === 'violated')?.property}`
+  const conditions = measureConditions(run)
+  const failures = conditions
+    .filter(({ isBad }) => isBad)
+    .sort((a, b) => Number(b.id === wanted) - Number(a.id === wanted))
+  const result = measureOwnResult(run, failures.length > 0)
+  const others = [
+    ...failures,
+    measureEnding(run),
+    ...conditions.filter(({ isBad }) => !isBad),
+    ...measureFields(run),
+    measureLastChange(run),
+  ]
+  if (result === undefined) return others
+  // No other sentence may replace the protocol's own text.
+  return [result, ...(result.explain ? others.map((value) => ({ ...value, explain: undefined })) : others)]
 }
 
-export const formatShortProtocolValue = (value: unknown): string =>
-  shortenWithEllipsis(formatProtocolValue(value as ProtocolJsonValue), 24)
+function explainWithMarkup(run: FinishedCustomRun, kind: string, outcome: string, clause = ''): ValueExplanation {
+  const { nodes } = readCustomRunHistory(run)
+  return { kind, outcome, mechanism: clause ? parseKeyStepHeadline(clause, nodes) : undefined }
+}
 
-export const listFieldChanges = (step: Step) => stateChangesOf({ ...step, statusAfter: step.statusBefore })
+function addValues(clause: string, values: string): string {
+  const both = `${clause}, while ${values}`
+  return clause && values && countWords([both]) <= MAX_MECHANISM_WORDS ? both : clause
+}
 
-export const runOwnConclusion = cacheByIdentity((run: FinishedCustomRun): string | UserCodeError => {
-  const history = readCustomRunHistory(run)
-  const states = history.nodes.map((node) => run.end.state(node))
-  return catchUserCodeError(() =>
-    runProtocolConclusion(loadProtocolModule(run.scenario.config.source), states, history),
-  )
+/** Returns the invariants in the order of their violations, and then the end conditions. */
+function measureConditions(run: FinishedCustomRun): CustomValue[] {
+  const { properties } = customPropertySuite(loadProtocolModule(run.scenario.config.source))
+  const conditions = properties.map(({ name, isEndCondition }, index) => {
+    const violation = findFirstViolation(run, name)
+    const value = isEndCondition
+      ? measureEndCondition(run, name, index, findUnmetEndCondition(run.recording, properties, name)?.index === index)
+      : measureInvariant(run, name, violation)
+    return { value, step: violation ? (violation.step?.index ?? 0) : run.recording.length + 1 }
+  })
+  return conditions.sort((a, b) => a.step - b.step).map(({ value }) => value)
+}
+
+function measureInvariant(
+  run: FinishedCustomRun,
+  name: string,
+  violation: ReturnType<typeof findFirstViolation>,
+): CustomValue {
+  return {
+    id: `invariant:${name}`,
+    label: `Invariant ${name}`,
+    reading: textReading(violation ? 'Violated' : 'Not violated'),
+    isBad: violation !== undefined,
+    isDetail: true,
+    explain() {
+      if (violation === undefined) return { kind: 'notViolated', outcome: `The invariant ${name} is not violated` }
+      const { step, index } = violation
+      const mechanism = step
+        ? addValues(describeFieldChanges(run, step), describeValuesRead(run, index, step))
+        : 'it is already false for the states from init'
+      // Without the limit, the last step would seem to be the protocol's own end.
+      const [limit] = explainWhichLimitEndedRun(run.end, run.scenario)
+      const stop = mechanism && limit ? `. ${sentenceToText(limit.says).split(/, |\. /)[0]}` : ''
+      return explainWithMarkup(run, 'violated', `The invariant ${name} is violated`, mechanism + stop)
+    },
+  }
+}
+
+function measureEndCondition(run: FinishedCustomRun, name: string, index: number, isBad: boolean): CustomValue {
+  const isReached = run.end.verdicts[index]?.holds
+  return {
+    id: `invariant:${name}`,
+    label: `End condition ${name}`,
+    reading: textReading(isReached ? 'Reached' : isBad ? 'Never reached' : 'Not yet reached'),
+    isBad,
+    isDetail: true,
+    explain() {
+      if (!isBad) return { kind: 'ended', outcome: `The protocol has ${isReached ? '' : 'not yet '}reached ${name}` }
+      const { isIdle } = readCustomRunHistory(run)
+      const reason = isIdle ? 'no message or timer is pending' : 'the remaining timers only set themselves again'
+      const mechanism = addValues(reason, describeValuesRead(run, index))
+      return explainWithMarkup(run, 'deadlock', `The protocol is stuck without reaching ${name}`, mechanism)
+    },
+  }
+}
+
+function measureEnding(run: FinishedCustomRun): CustomValue {
+  const { isIdle } = readCustomRunHistory(run)
+  return {
+    id: 'ending',
+    label: 'At the end',
+    reading: textReading(isIdle ? 'Nothing pending' : 'Still running'),
+    explain() {
+      const [limit] = explainWhichLimitEndedRun(run.end, run.scenario)
+      if (limit) {
+        const [outcome = '', reason] = sentenceToText(limit.says).split(/, because |\. /)
+        return explainWithMarkup(run, 'stopped', outcome, reason?.replace(/^The/, 'the'))
+      }
+      return isIdle
+        ? explainWithMarkup(run, 'ended', 'The protocol has nothing left to do', 'no message or timer is pending')
+        : explainWithMarkup(run, 'ended', 'The protocol is still running at the time limit')
+    },
+  }
+}
+
+function measureLastChange(run: FinishedCustomRun): CustomValue {
+  const last = run.recording.steps.findLast((step) => listFieldChanges(step).length > 0)
+  const time_us = last?.time_us ?? 0
+  return {
+    id: 'time',
+    label: 'Last state change',
+    reading: timeReading(time_us),
+    explain: (causes) => ({
+      kind: 'differs',
+      outcome: `The last state change happens after ${formatOutcomeTime(time_us)}${formatInsteadOf(causes)}`,
+    }),
+  }
+}
+
+/** Returns the fields that the protocol's view shows, or else the fields of the states. */
+function measureFields(run: FinishedCustomRun): CustomValue[] {
+  const module = loadProtocolModule(run.scenario.config.source)
+  const stateFields = distinctItems(module.fieldOrders.flat())
+  return module.nodes.flatMap((node) => {
+    const state = run.end.state(node) ?? {}
+    const { status, fields } = viewCustomNode(module, state, node).value ?? {}
+    const isUp = run.end.status(node) !== 'crashed'
+    const viewed = Object.entries({ ...(status && { Status: isUp ? status[0] : 'Down' }), ...fields })
+    if (viewed.length > 0) return viewed.map(([field, text]) => toFieldValue(node, field, text))
+    return stateFields
+      .filter((field) => state[field] !== undefined)
+      .map((field) => {
+        const value = toFieldValue(node, field, formatProtocolValue(state[field] as ProtocolJsonValue))
+        return withFieldExplanation(run, node, field, value)
+      })
+  })
+}
+
+const toFieldValue = (node: string, field: string, fullText: string): CustomValue => ({
+  id: `field:${node}.${field}`,
+  label: `${field} (${node})`,
+  reading: textReading(shortenWithEllipsis(fullText, MAX_FIELD_VALUE_CHARACTERS) || 'Empty'),
+  fullText,
+  isDetail: true,
+  evidence: [node],
 })
 
-/**
- * Needs no help from the protocol: every field of every node counts as a result. If the protocol's own conclusion
- * highlights a result, that result replaces the fields that no invariant mentions.
- */
-export function describeCustomOutcome(run: FinishedCustomRun): OutcomePart[] {
-  const { nodes, isIdle } = readCustomRunHistory(run)
-  const { invariants, fieldOrders } = loadProtocolModule(run.scenario.config.source)
-  const own = runOwnConclusion(run)
-  // A shorter highlight is not a clause.
-  const highlight = typeof own === 'string' ? own.split('*')[1]?.match(/^\S+ \S+ .+/)?.[0] : undefined
-  const result = highlight?.replace(/^[A-Z][a-z]* /, (word) =>
-    nodes.includes(word.trim()) ? word : word.toLowerCase(),
-  )
-  const unmet = invariants.filter(({ isEndCondition }, i) => isEndCondition && !run.end.verdicts[i]?.holds)
-  const describeFields = (labels: readonly string[]) =>
-    listFields(run, labels, (value) => formatProtocolValue(value as ProtocolJsonValue)).map(
-      ({ node, label, value }) => ({
-        id: `${node}.${label}`,
-        says: `${node} ends with ${label} = ${value}`,
-        value,
-      }),
-    )
-  const named = listResultLabels(run)
-  const fields = describeFields([...new Set([...named, ...(result ? [] : fieldOrders.flat())])])
-  const last = run.recording.steps.findLast((step) => step.kind !== 'crash' && listFieldChanges(step).length > 0)
-  const ms = Number(((last?.time_us ?? 0) / 1000).toPrecision(2))
-  const value = ms < 1000 ? `${ms} ms` : `${ms / 1000} s`
-  const time = isIdle
-    ? { id: 'time', says: `the nodes reach their final state after ${value}`, value }
-    : { id: 'time', says: 'the protocol is still running at the end' }
-  return [
-    ...(result ? [{ id: 'result', says: result.replace(/\[(\w+)\]/g, '$1') }] : []),
-    ...unmet.map(({ name }) => ({ id: name, says: `${name} is not reached`, otherwise: `${name} is reached` })),
-    ...(result ? [time, ...fields] : [...fields, time]),
-  ]
-}
-
-/** The fields that the invariants mention are the best guess at the result of an unknown protocol. */
-function listResultLabels({ scenario: { config } }: FinishedCustomRun): string[] {
-  const { invariants, fieldOrders } = loadProtocolModule(config.source)
-  const code = invariants.flatMap(({ lines }) => config.source.split('\n').slice(lines.from - 1, lines.to))
-  const words = code.join(' ').split(/\W+/)
-  return [...new Set(fieldOrders.flat())].filter((field) => words.includes(field) || invariants.length === 0)
-}
-
-const listFields = (run: FinishedCustomRun, labels: readonly string[], format: (value: unknown) => string) =>
-  labels.flatMap((label) =>
-    readCustomRunHistory(run).nodes.flatMap((node) => {
-      const value = run.end.state(node)?.[label]
-      return value === undefined ? [] : { node, label, value: format(value) }
-    }),
-  )
-
-export const listResultFields = (run: FinishedCustomRun): NodeField[] =>
-  listFields(run, listResultLabels(run), formatShortProtocolValue)
+const withFieldExplanation = (
+  run: FinishedCustomRun,
+  node: string,
+  field: string,
+  value: CustomValue,
+): CustomValue => ({
+  ...value,
+  explain(causes) {
+    const text = formatReading(value.reading)
+    const [other, ...more] = distinctItems(causes.map(({ without }) => without && formatReading(without.reading)))
+    const insteadOf = other && other !== text && more.length === 0 ? ` instead of ${other}` : ''
+    const last = causes
+      .flatMap((cause) => listAffectedSteps(run, cause))
+      .findLast((step) => step.node === node && listFieldChanges(step).some((change) => change.field === field))
+    const outcome = `${node} ends with ${field} = ${text}${insteadOf}`
+    return explainWithMarkup(run, 'differs', outcome, last && describeFieldChanges(run, last))
+  },
+})

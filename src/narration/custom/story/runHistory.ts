@@ -17,9 +17,10 @@ import type {
   CustomNodeState,
   CustomTimer,
 } from '../../../protocols/custom/state.ts'
-import type { FinishedRun } from '../../story/labStory.ts'
+import type { FinishedRun, StoryValue } from '../../story/labStory.ts'
 
 export type FinishedCustomRun = FinishedRun<CustomNodeState, CustomConfig, Fact, CustomAction>
+export type CustomValue = StoryValue<FinishedCustomRun>
 
 /** The argument `run` of a user's `conclusion`. The sandbox adds the method. */
 export type CustomRunHistory = Omit<ProtocolRunSummary, 'formatNodes'>

@@ -2,9 +2,9 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { doesChangeHitMessage } from '../../causes/faultTargets.ts'
 import { say } from '../../sentence.ts'
-import type { FinishedRun, OutcomePart, SuggestedChange } from '../../story/labStory.ts'
-import { createBadFinding, type RunFinding } from '../../story/storyParts.ts'
+import type { Cause, FinishedRun, StoryValue, SuggestedChange } from '../../story/labStory.ts'
 import { dhtNodeInSentence as node } from '../sentences.ts'
 
 /** The part of a node's state that all DHTs share. */
@@ -12,18 +12,23 @@ export interface DhtNodeWithKeys {
   readonly keys: Readonly<Record<DhtId, unknown>>
 }
 
+export type FinishedDhtRun = FinishedRun<DhtNodeWithKeys>
+export type DhtCauses = readonly Cause<FinishedDhtRun>[]
+export type DhtValue = StoryValue<FinishedDhtRun>
+
 /** A redundancy that fails when as many nodes crash as its setting says. */
 export interface DhtGuarantee {
   /** The field of the configuration. */
   readonly setting: string
+  /** The owner of the redundancy, such as "key", and its unit, such as "replica". */
+  readonly owner: string
   readonly noun: string
-  /** Completes "a single crash can ...". */
+  /** Such as "break the ring", and the kind of node failures that it takes, such as "adjacent". */
   readonly failure: string
+  readonly kindOfCrashes: string
   /** Returns crashes that cause the failure at the end of the run, or undefined if it has already happened. */
   provoke(): SuggestedChange<never> | undefined
 }
-
-export type FinishedDhtRun = FinishedRun<DhtNodeWithKeys>
 
 /** The parts of an explanation that differ between the DHTs. */
 export interface DhtStoryRules {
@@ -35,8 +40,8 @@ export interface DhtStoryRules {
   /** Says why the protocol does not retry a lost request. Undefined if it does retry. */
   readonly withoutRetry: string | undefined
   readonly guarantees: readonly DhtGuarantee[]
-  /** Says how a setting of this protocol that the user has changed affects routing. */
-  readonly settingEffect?: string | undefined
+  /** The ID of the value that tells whether all routing state is correct. */
+  readonly routingStateMeasure: string
 }
 
 /** Returns the verb of a step in which a node ran a command, or the kind of any other step. */
@@ -50,60 +55,63 @@ export const findLastDhtStep = ({ recording }: FinishedDhtRun, verb: string, id:
 export const listMembershipChanges = ({ recording }: FinishedDhtRun): Step[] =>
   recording.steps.filter((step) => ['create', 'join', 'leave', 'crash', 'recover'].includes(verbOfDhtStep(step)))
 
-/** Returns the messages that `start` caused, directly or through other messages and timers. */
-function findMessagesCausedBy({ recording }: FinishedDhtRun, start: Step | undefined): MessageRecord[] {
-  if (start === undefined) return []
-  const caused = new Set<number | null>([start.index])
-  for (const { index, causedBy } of recording.steps) if (caused.has(causedBy)) caused.add(index)
-  return recording.messages.filter(({ sentStep }) => caused.has(sentStep))
+/** Returns the step of each node's latest command with one of these verbs, the newest first. */
+export function listLatestDhtCommands({ recording }: FinishedDhtRun, ...verbs: string[]): Step[] {
+  const commands = recording.steps.filter((step) => verbs.includes(verbOfDhtStep(step)))
+  return [...new Map(commands.map((step) => [step.node, step])).values()].sort((a, b) => b.index - a.index)
 }
+
+/** Returns the steps that `start` caused, directly or through other messages and timers, including `start`. */
+export function findDhtStepsCausedBy({ recording }: FinishedDhtRun, start: Step | undefined): Step[] {
+  const caused = new Map<number | null, Step>(start && [[start.index, start]])
+  for (const step of recording.steps) if (caused.has(step.causedBy)) caused.set(step.index, step)
+  return [...caused.values()]
+}
+
+/** Returns the chain of messages and timers that has led to a step, in order and including that step. */
+export function findDhtStepsLeadingTo({ recording }: FinishedDhtRun, end: number): Step[] {
+  const chain: Step[] = []
+  for (let step = recording.step(end); step; step = recording.step(step.causedBy ?? 0)) chain.push(step)
+  return chain.reverse()
+}
+
+const findMessagesCausedBy = (run: FinishedDhtRun, start: Step | undefined): MessageRecord[] =>
+  findDhtStepsCausedBy(run, start).flatMap(({ sent }) => sent.flatMap((id) => run.recording.message(id) ?? []))
 
 export const findLossesCausedBy = (run: FinishedDhtRun, start: Step | undefined): MessageRecord[] =>
   findMessagesCausedBy(run, start).filter(({ lost }) => lost !== undefined)
 
-/** Returns how long some work takes. With a random latency, any change shifts the times, so they are not compared. */
-export function describeDhtDuration(run: FinishedDhtRun, id: string, work: string, first = 0, last = 0): OutcomePart[] {
-  const [start, end] = [first, last].map((index) => run.recording.step(index)?.time_us)
-  if (start === undefined || end === undefined || typeof run.scenario.network.latency_ms !== 'number') return []
-  const value = `${Math.round((end - start) / 1000)} ms`
-  return [{ id: `${id} time`, says: `${work} takes ${value}`, value }]
+/** Returns the last lost message through which a cause has acted. Without causes, any lost message will do. */
+export function chooseDhtLoss(
+  run: FinishedDhtRun,
+  rules: DhtStoryRules,
+  losses: readonly MessageRecord[],
+  causes: DhtCauses,
+): MessageRecord | undefined {
+  const hit = losses.filter((loss) => causes.some(({ change }) => doesChangeHitMessage(run, change, loss)))
+  return (hit.length > 0 ? hit : losses).findLast(({ message }) => rules.formatMessage(message) !== 'ack')
 }
 
-/** Returns whether each node that asked to join is a member at the end. */
-export function describeDhtJoins(run: FinishedDhtRun, hasJoined: (id: DhtId) => boolean): OutcomePart[] {
-  const joins = listMembershipChanges(run).filter((step) => verbOfDhtStep(step) === 'join')
-  return [...new Map(joins.map((step) => [step.node as DhtId, step]))].flatMap(([id, step]) => {
-    const part = { id: `nodes join ${id}`, otherwise: `node ${id} does not join` }
-    if (!hasJoined(id)) return { ...part, says: `node ${id} ends up outside the network` }
-    const last = findMessagesCausedBy(run, step).findLast(({ lost, copyOf }) => !lost && copyOf === undefined)
-    const duration = describeDhtDuration(run, part.id, `the join request of node ${id}`, step.index, last?.endStep)
-    return [{ ...part, says: `node ${id} joins and remains a member` }, ...duration]
-  })
+/** Says which message did not arrive. The fault that lost it is for `concludeRun` to name. */
+export function describeMissedDhtMessage(
+  run: FinishedDhtRun,
+  rules: DhtStoryRules,
+  { id, from, to, message, sentStep }: MessageRecord,
+  causes: DhtCauses,
+): Sentence {
+  const label = rules.formatMessage(message)
+  const [fault, second] = causes.flatMap(({ change }) => change.step ?? [])
+  const isNamed = fault?.messageId === id && second === undefined
+  const isRepeated = findMessagesCausedBy(run, run.recording.step(sentStep)).some(
+    (other) => other.id > id && other.from === from && other.to === to && rules.formatMessage(other.message) === label,
+  )
+  return isNamed && !isRepeated
+    ? say`${node(from)} sent that message only once`
+    : say`“${label}” from ${node(from)} did not reach ${node(to)}`
 }
 
-/** Returns "is down", "has left" or, for a node that has recovered since, "was down". */
-export const describeDhtAbsence = ({ end }: FinishedDhtRun, id: DhtId): string =>
-  ({ up: 'was down', crashed: 'is down', stopped: 'has left' })[end.status(id) ?? 'crashed']
-
-/** Says which message was lost and why, as a clause. */
-export function describeDhtLoss(run: FinishedDhtRun, rules: DhtStoryRules, loss: MessageRecord): Sentence {
-  const [from, to] = [node(loss.from), node(loss.to)]
-  const message = `“${rules.formatMessage(loss.message)}”`
-  if (loss.lost === 'receiverDown')
-    return say`${from} sent ${message} to ${to}, which ${describeDhtAbsence(run, loss.to as DhtId)}`
-  return loss.lost === 'partition'
-    ? say`the network partition blocked ${message} from ${from} to ${to}`
-    : say`the message ${message} from ${from} to ${to} was lost`
-}
-
-/** Explains why a node that has asked to join is not a member. */
-export function explainFailedDhtJoin(run: FinishedDhtRun, rules: DhtStoryRules, id: DhtId): RunFinding {
-  const start = findLastDhtStep(run, 'join', id)
-  const loss = findLossesCausedBy(run, start).findLast(({ message }) => rules.formatMessage(message) !== 'ack')
-  const cause = loss
-    ? say`${describeDhtLoss(run, rules, loss)}${rules.withoutRetry ? `, and ${rules.withoutRetry}` : ''}`
-    : findLastDhtStep(run, 'crash', id)
-      ? say`it crashed before its join was complete`
-      : say`no member answered its join request`
-  return createBadFinding('joinFailed', `Node ${id} has not joined`, cause)
+/** After a recovery or a healing, the figure must not draw an old loss, which would make that repair look useless. */
+export function findDhtLossToDraw({ recording }: FinishedDhtRun, loss: MessageRecord | undefined): number | undefined {
+  const isRepaired = recording.steps.slice(loss?.endStep).some(({ kind }) => kind === 'recover' || kind === 'heal')
+  return isRepaired ? undefined : loss?.id
 }

@@ -7,14 +7,8 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
-import { dhtNodeAtSentenceStart as subject } from '../sentences.ts'
-import {
-  type DhtStoryRules,
-  describeDhtLoss,
-  type FinishedDhtRun,
-  listMembershipChanges,
-  verbOfDhtStep,
-} from './dhtRun.ts'
+import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '../sentences.ts'
+import { type DhtStoryRules, type FinishedDhtRun, listMembershipChanges, verbOfDhtStep } from './dhtRun.ts'
 
 const MAX_PROTOCOL_STEPS = 4
 const MAX_HEADLINE_LENGTH = 150
@@ -42,7 +36,10 @@ export function chooseDhtKeySteps(
 
   const loss = recording.messages.find(({ lost, endStep }) => lost !== undefined && endStep >= since)
   if (loss !== undefined) {
-    const headline = say`${subject(loss.to)} receives nothing, because ${describeDhtLoss(run, rules, loss)}.`
+    const message = say`“${rules.formatMessage(loss.message)}” from ${node(loss.from)} to ${node(loss.to)}`
+    const reason =
+      loss.lost === 'partition' ? say`the network partition blocked ${message}` : say`the message ${message} was lost`
+    const headline = say`${subject(loss.to)} receives nothing, because ${reason}.`
     const down = say`${subject(loss.to)} is down, so it never receives “${rules.formatMessage(loss.message)}” from node ${loss.from}.`
     keySteps.push({
       step: loss.endStep,
@@ -113,10 +110,10 @@ function describeMembershipChange({ scenario }: FinishedDhtRun, step: Step): Sto
 }
 
 /** Returns as much of a step's narration as fits in a headline. Its first sentence has the reason. */
-function summarizeNotes({ notes, node }: Step): Sentence {
+function summarizeNotes({ notes, node: id }: Step): Sentence {
   const sentences = notes.flatMap(({ says, sends }) => [says, sends && say`It ${sends}`]).filter(isNotUndefined)
   const opening = notes.find(({ says, sends }) => says ?? sends)
-  let headline = say`${opening?.says ?? say`${subject(node as DhtId)} ${opening?.sends ?? 'handles the message'}`}.`
+  let headline = say`${opening?.says ?? say`${subject(id as DhtId)} ${opening?.sends ?? 'handles the message'}`}.`
   for (const sentence of sentences.slice(1)) {
     const longer = say`${headline} ${sentence}.`
     if (sentenceToText(longer).length > MAX_HEADLINE_LENGTH) break

@@ -5,14 +5,14 @@ import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import type { SuggestedChange } from '../../story/labStory.ts'
 import { type DhtStoryRules, type FinishedDhtRun, listMembershipChanges } from './dhtRun.ts'
-import { findDhtRisk, suggestDhtCrashes } from './guarantees.ts'
-import { listFeaturedDhtRequest, routingOfDhtRequest } from './requestFindings.ts'
+import { suggestDhtCrashes, suggestDhtRisk } from './guarantees.ts'
+import { DHT_REQUEST_NOUNS, findFeaturedDhtRequest, listDhtRequests } from './requests.ts'
 
 type DhtLookupAction = { readonly do: 'lookup'; readonly from: number; readonly key: number }
 
 /** The question for a remedy, by the verb of its first action. */
 const QUESTIONS: Readonly<Record<string, string>> = {
-  heal: 'Do the nodes find each other again when the partition heals?',
+  heal: 'Is the routing state correct when the partition heals?',
   recover: 'Does a recovery make all pointers correct again?',
   repair: 'Does repair() bring the routing tables and keys up to date?',
   crash: 'Does it help if the stranded nodes restart and join again?',
@@ -28,38 +28,40 @@ export function suggestNextDhtChange(
   rules: DhtStoryRules,
   problems: readonly BlockedWorkExplanation[],
 ): SuggestedChange<never, ScenarioAction | DhtLookupAction> | undefined {
-  const risk = findDhtRisk(run, rules)
-  if (risk) return risk.suggestion
+  const risk = suggestDhtRisk(run, rules)
+  if (risk) return risk
   const remedy = problems.find((problem) => problem.remedy !== undefined)?.remedy
-  if (remedy !== undefined)
+  if (remedy !== undefined) {
+    const { do: verb = '', node } = remedy.actions[0] ?? {}
     return {
       ...remedy,
-      question: QUESTIONS[remedy.actions[0]?.do ?? ''] ?? 'Does stabilization correct the remaining pointers?',
+      question: QUESTIONS[verb] ?? 'Does stabilization correct the remaining pointers?',
+      measure: verb in DHT_REQUEST_NOUNS ? 'request' : verb === 'join' ? `join:${node}` : rules.routingStateMeasure,
     }
+  }
   const live = liveDhtNodes(run.end)
   if (problems.length > 0 || live.length < 2) return undefined
-  const [request] = listFeaturedDhtRequest(run).map(toCheckedDhtLookup)
-  // With another routing method, the lookup would take another path.
-  const [routing] = listFeaturedDhtRequest(run).map(routingOfDhtRequest)
-  // A later join, departure or crash can also change the path.
-  const [returned = 0] = listFeaturedDhtRequest(run).map(({ id }) => run.recording.returnedStep(id))
+  const request = findFeaturedDhtRequest(run, listDhtRequests(run))
+  // A later join, departure or crash can change the path.
   const onPath =
-    request &&
-    listMembershipChanges(run).every(({ index }) => index <= returned) &&
+    request?.operation &&
+    listMembershipChanges(run).every(({ index }) => index <= request.endStep) &&
     live.includes(request.from) &&
-    request.path.slice(1).find((id) => id !== request.from && live.includes(id))
+    toCheckedDhtLookup(request.operation).path.find((id) => id !== request.from && live.includes(id))
   if (request && typeof onPath === 'number')
     return {
       question: `Can a lookup still reach key ${request.key} if node ${onPath}, on its path, crashes?`,
       label: `Crash node ${onPath} and look up`,
+      measure: 'request',
       actions: [
         { do: 'crash', node: onPath },
-        { do: 'lookup', from: request.from, key: request.key, ...(routing && { routing }) },
+        // With another routing method, the lookup would take another path.
+        { do: 'lookup', from: request.from, key: request.key, ...(request.routing && { routing: request.routing }) },
       ],
     }
   // The user has already seen the crash of a recovered node.
   const node =
     live.findLast((id) => !run.changes.some(({ action }) => action.do === 'recover' && action.node === id)) ??
     live.at(-1)
-  return suggestDhtCrashes('What is lost', [node as DhtId])
+  return suggestDhtCrashes('Which keys become unavailable', 'unavailableKeys', [node as DhtId])
 }

@@ -2,8 +2,8 @@ import type { SubprotocolEnvelope } from '../../../engine/compose/protocolPart.t
 import type { Recording } from '../../../engine/record/recording.ts'
 import { filterByKind } from '../../../engine/text/collections.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
-import { say } from '../../sentence.ts'
-import type { Conclusion } from '../../story/labStory.ts'
+import { changedValueInSentence, nodeInSentence, say } from '../../sentence.ts'
+import type { StoryStep } from '../../story/labStory.ts'
 
 /** Names the file data that a message carries. In a run of several layers, the message is in an envelope. */
 function nameTransferredData(sent: unknown): string | undefined {
@@ -15,27 +15,19 @@ function nameTransferredData(sent: unknown): string | undefined {
   return hasBlock && message.data !== null ? message.block : undefined
 }
 
-/** Describes the first data that was delivered although its sender crashed while it was in flight. */
-function describeDataFromCrashedSender({ steps, messages }: Recording): string | undefined {
+/**
+ * A block is one message, so it survives the crash of its sender. A run that depends on this must say so. Returns a key
+ * step at the first such arrival, if there is one.
+ */
+export function listCrashedSenderKeySteps({ steps, messages }: Recording): StoryStep[] {
   const crashes = filterByKind(steps, 'crash')
-  return messages
-    .filter(
-      ({ from, sentStep, endStep, lost }) =>
-        lost === undefined &&
-        endStep <= steps.length &&
-        crashes.some(({ node, index }) => node === from && sentStep < index && index < endStep),
-    )
-    .map(({ message, from, to }) => {
-      const data = nameTransferredData(message)
-      return data && `${data} reached ${to} although its sender ${from} crashed`
-    })
-    .find(Boolean)
-}
-
-/** A block is one message, so it survives the crash of its sender. A run that depends on this must say so. */
-export function withCrashedSenderCaveat(conclusion: Conclusion, recording: Recording): Conclusion {
-  const arrival = describeDataFromCrashedSender(recording)
-  if (arrival === undefined) return conclusion
-  const caveat = `Simplification: ${arrival}; in real HDFS, that transfer fails.`
-  return { ...conclusion, says: say`${conclusion.says} ${caveat}` }
+  for (const { message, from, to, sentStep, endStep, lost } of messages) {
+    if (lost !== undefined || endStep > steps.length) continue
+    const hasSenderCrashed = crashes.some(({ node, index }) => node === from && sentStep < index && index < endStep)
+    const data = hasSenderCrashed && nameTransferredData(message)
+    if (!data) continue
+    const headline = say`${changedValueInSentence('Simplification')}: ${data} reaches ${nodeInSentence(to)} although its sender ${nodeInSentence(from)} has crashed. In real HDFS, that transfer fails.`
+    return [{ step: endStep, label: 'Simplification', headline }]
+  }
+  return []
 }

@@ -16,13 +16,10 @@ import type { StoryStep } from '../../story/labStory.ts'
 import { stepOfFirstChange } from '../../story/storyParts.ts'
 import { formatPlacements } from '../formatPlacementReason.ts'
 import { nodeAsSentenceObject, nodeAsSentenceSubject } from '../nodePhrases.ts'
+import { listHdfsFileRequests } from './fileRequests.ts'
 import { datanodesInSentence, type FinishedHdfsRun, type HdfsFrame } from './hdfsRun.ts'
-import {
-  describeFailedHdfsRequest,
-  describeSuccessfulHdfsRequest,
-  listHdfsFileRequests,
-  listHdfsRequestTimeouts,
-} from './requestOutcomes.ts'
+import { describeHdfsRequest } from './requestOutcomes.ts'
+import { describeMessageFault, describeReactionToTimeout, listHdfsRequestTimeouts } from './requestTimeouts.ts'
 
 const MAX_KEY_STEPS = 6
 
@@ -41,13 +38,14 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
     return found ? at(found.step.index, label, describe(found.fact, found.step.index)) : []
   }
   const datanodeAt = (step: number) => nodeInSentence(run.recording.step(step)?.node ?? '')
-  const write = listHdfsFileRequests(run).find(
+  const requests = listHdfsFileRequests(run)
+  const write = requests.find(
     ({ command, hasSucceeded, lastStep }) => command.do === 'write' && hasSucceeded && lastStep > since,
   )
-  const failure = listHdfsFileRequests(run).find(({ hasSucceeded, lastStep }) => !hasSucceeded && lastStep >= since)
-  const timeout = listHdfsFileRequests(run)
+  const failure = requests.find(({ hasSucceeded, lastStep }) => !hasSucceeded && lastStep >= since)
+  const timeout = requests
     .flatMap((request) => listHdfsRequestTimeouts(run, request))
-    .find(({ step }) => step > since)
+    .find(({ step, fault }) => fault && step.index > since)
   const allCrashes = run.recording.steps.filter(
     ({ kind, index, node }) => kind === 'crash' && index >= since && run.end.state(node ?? '')?.role === 'worker',
   )
@@ -66,20 +64,14 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       `${crashed.length > 1 ? `${crashed.length} nodes` : crashed[0]} ${verb}`,
       say`${noun} ${nodesInSentence(crashed)} ${changedValueInSentence(verb)}. The namenode does not know yet, because it detects a crash only by missing heartbeats.`,
     ),
-    timeout
+    timeout?.fault
       ? at(
-          timeout.step,
+          timeout.step.index,
           'Timeout',
-          say`${changedValueInSentence('No reply came in time')}, because ${timeout.cause}. So ${timeout.reaction}.`,
+          say`${changedValueInSentence('No reply came in time')}, because ${describeMessageFault(timeout.fault)}. So ${timeout.waiter} timed out and ${describeReactionToTimeout(run, timeout)}.`,
         )
       : [],
-    failure
-      ? at(
-          failure.lastStep,
-          'Request fails',
-          describeFailedHdfsRequest(run, failure, run.recording.frame(failure.lastStep)).says,
-        )
-      : [],
+    failure ? at(failure.lastStep, 'Request fails', describeHdfsRequest(run, failure)) : [],
     atFact(
       'datanodesMarkedDead',
       'Marked dead',
@@ -121,7 +113,7 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       ({ block, next }, step) =>
         say`Block ${block} flows down ${changedValueInSentence('a pipeline')}: datanode ${datanodeAt(step)} forwards it to ${nodeInSentence(next)}, so the writer has to send it only once.`,
     ),
-    write ? at(write.lastStep, 'File written', describeSuccessfulHdfsRequest(run, write).says) : [],
+    write ? at(write.lastStep, 'File written', describeHdfsRequest(run, write)) : [],
     atFact('blockLocated', 'Locate', (fact, step) => describeLookup(run.recording.frame(step), fact)),
   ]
   return candidates.flat().slice(0, MAX_KEY_STEPS)

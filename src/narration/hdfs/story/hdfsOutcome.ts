@@ -1,100 +1,67 @@
-import { fieldsOf } from '../../../engine/text/fields.ts'
-import { formatCount, formatOrdinal } from '../../../engine/text/plural.ts'
-import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import type { OutcomePart } from '../../story/labStory.ts'
-import { type FinishedHdfsRun, formatHdfsSeconds, listBlocksByLiveReplicas } from './hdfsRun.ts'
+import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { countReading } from '../../story/outcome.ts'
+import { listHdfsFileRequests } from './fileRequests.ts'
+import { type FinishedHdfsRun, type HdfsValue, listBlocksByLiveReplicas } from './hdfsRun.ts'
+import { measureHdfsBalancer, measureHdfsRepair, measureMovesByTarget } from './maintenanceOutcomes.ts'
+import { measureDuplicateRecords, measureHdfsRequests } from './requestOutcomes.ts'
 import {
-  durationOfHdfsRequest,
-  findHdfsWriteResult,
-  type HdfsFileRequest,
-  listDuplicateRecordHolders,
-  listHdfsFileRequests,
-  resultOfHdfsRequest,
-} from './requestOutcomes.ts'
-import {
-  findEndedBlockOutage,
-  findEndOfHdfsRepair,
-  isNamenodeUnavailable,
-  listRepairCopies,
+  measureBlockOutage,
+  measureFewestReplicas,
+  measureNamenodeAccess,
+  measureRackTolerance,
+  measureUnavailableBlocks,
+  measureUnderReplication,
 } from './storageOutcomes.ts'
 
-const withValue = (id: string, start: string, value: string, otherwise?: string): OutcomePart => ({
-  id,
-  says: `${start} ${value}`,
-  value,
-  otherwise,
-})
+/** A large file has thousands of blocks. The counts of unavailable and under-replicated blocks cover the rest. */
+const MAX_LISTED_BLOCKS_PER_FILE = 16
 
-/** Numbers the scenario's requests, if several have the same subject. */
-function nameRequest(request: HdfsFileRequest, all: readonly HdfsFileRequest[]): string {
-  const isScripted = ({ command }: HdfsFileRequest) => fieldsOf(command).at_step === undefined
-  const alike = all.filter((other) => other.subject === request.subject && isScripted(other))
-  const ordinal = alike.length > 1 ? ` ${formatOrdinal(alike.indexOf(request) + 1)}` : ''
-  return request.subject.replace('The', isScripted(request) ? `the${ordinal}` : 'your')
-}
+const rank = ({ isBad, isNotable }: HdfsValue): number => (isBad ? 0 : isNotable ? 1 : 2)
 
-function describeResult(run: FinishedHdfsRun, request: HdfsFileRequest): OutcomePart {
-  const { id, command, hasSucceeded } = request
-  const otherwise = `HDFS gets one ${command.do} request fewer`
-  if (hasSucceeded && command.do === 'read')
-    return withValue(
-      id,
-      `${request.subject} returns`,
-      formatFileSize(resultOfHdfsRequest(request).bytes ?? 0),
-      otherwise,
-    )
-  const stored = findHdfsWriteResult(request, run.end)?.stored_bytes
-  const result = hasSucceeded ? 'succeeds' : stored ? `fails after storing ${formatFileSize(stored)}` : 'fails'
-  return { id, says: `${request.subject} ${result}`, otherwise }
-}
-
-export function describeHdfsOutcome(run: FinishedHdfsRun): OutcomePart[] {
-  const { end, recording, scenario } = run
-  const requests = listHdfsFileRequests(run).map((request, _, all) => ({
-    ...request,
-    subject: nameRequest(request, all),
-  }))
-  const blocks = listBlocksByLiveReplicas(end)
-  const lost = blocks.filter(({ live }) => live.length === 0).length
-  const fewest = blocks[0]?.live.length ?? Infinity
-  const { replication } = scenario.config
-  const outage = findEndedBlockOutage(run)
-  const repaired_us = findEndOfHdfsRepair(run)
-  const { balancing } = mapReduceClusterOf(end).namenode
-  const moved = balancing?.moves.filter(({ phase }) => phase === 'done').length ?? 0
-  const balanced = recording.step(recording.milestones.findLast(({ kind }) => kind === 'balanced')?.step ?? 0)
-  const isDuplicated = requests.some((request) => listDuplicateRecordHolders(run, request).length > 0)
-  const parts: (OutcomePart | false | undefined)[] = [
-    ...requests.map((request) => describeResult(run, request)),
-    { id: 'namenode', says: `the namenode is ${isNamenodeUnavailable(end) ? 'un' : ''}available at the end` },
-    lost > 0 && {
-      id: 'unavailable',
-      says: `${formatCount(lost, 'block is', 'blocks are')} unavailable at the end`,
-      otherwise: 'no block is unavailable at the end',
-    },
-    outage && withValue('outage', 'a block is unavailable', outage.duration, 'no block is unavailable for a time'),
-    ...requests.map(
-      (request) =>
-        request.hasSucceeded &&
-        withValue(`${request.id} time`, `${request.subject} takes`, durationOfHdfsRequest(request)),
-    ),
-    { id: 'duplicate', says: `${isDuplicated ? 'a' : 'no'} record is duplicated` },
-    fewest > 0 &&
-      fewest < replication && {
-        id: 'underReplicated',
-        says: `a block ends with only ${formatCount(fewest, 'live replica')}`,
-        otherwise: 'no block ends with too few replicas',
-      },
-    withValue('tolerance', 'a block can become unavailable after', formatCount(replication, 'crash', 'crashes')),
-    balancing?.outcome
-      ? withValue('balancer', 'the balancer moves', formatCount(moved, 'block'), 'the balancer moves no block')
-      : undefined,
-    balanced && withValue('balancerTime', 'the balancer ends at', `${Math.round(balanced.time_us / 1e6)} s`),
-    repaired_us !== undefined &&
-      fewest >= replication &&
-      withValue('repair', 'the repair ends at', formatHdfsSeconds(repaired_us), 'no block is re-replicated'),
-    withValue('repairCopies', 're-replication sends', formatCount(listRepairCopies(run).length, 'replica')),
+export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly HdfsValue[]): HdfsValue[] {
+  const requests = listHdfsFileRequests(run)
+  const blocks = listBlocksByLiveReplicas(run.end)
+  const findCreationOf = (file: string | undefined) =>
+    requests.findLast(({ command, hasSucceeded }) => command.do === 'write' && command.file === file && hasSucceeded)
+      ?.actionIndex
+  // Block IDs shift when a repetition lacks a write, so the position in the file identifies a block.
+  const replicas = blocks
+    .filter(({ index }) => index < MAX_LISTED_BLOCKS_PER_FILE)
+    .map(({ id, file, index, live }) => ({
+      id: `replicas:${file} ${index + 1}`,
+      label: `Live replicas of ${id}`,
+      reading: countReading(live.length),
+      isBad: live.length < run.scenario.config.replication,
+      isDetail: true,
+      request: findCreationOf(file),
+    }))
+  const ofRequests = measureHdfsRequests(run, requests)
+  const isDeletion = ({ id }: HdfsValue) => id.startsWith('delete')
+  const namenode = measureNamenodeAccess(run)
+  // A namenode on the other side of a partition makes every block look unavailable.
+  const isNamenodeFirst = run.end.status(NAMENODE) === 'up' || run.end.networkPartition !== undefined
+  const balancer = measureHdfsBalancer(run)
+  // Unless a move has failed, a fault reaches the balancer only through the writes before it.
+  const hasFailedMove = mapReduceClusterOf(run.end).namenode.balancing?.moves.some(({ phase }) => phase === 'failed')
+  const values: HdfsValue[] = [
+    measureDuplicateRecords(run, requests),
+    ...(hasFailedMove ? balancer : []),
+    ...ofRequests.filter((value) => !isDeletion(value)),
+    { ...measureFewestReplicas(run, blocks), request: findCreationOf(blocks[0]?.file) },
+    ...invariants.filter(({ isBad }) => isBad),
+    ...(isNamenodeFirst ? [namenode] : []),
+    measureUnavailableBlocks(run, blocks),
+    measureBlockOutage(run),
+    ...(hasFailedMove ? [] : balancer),
+    measureUnderReplication(run, blocks),
+    ...measureHdfsRepair(run),
+    ...(isNamenodeFirst ? [] : [namenode]),
+    // A file that was not deleted matters less than missing replicas.
+    ...ofRequests.filter(isDeletion),
+    measureRackTolerance(run, blocks),
+    ...measureMovesByTarget(run, balancer[0]?.request),
+    ...replicas,
   ]
-  return parts.flatMap((part) => part || [])
+  return values.sort((a, b) => rank(a) - rank(b))
 }

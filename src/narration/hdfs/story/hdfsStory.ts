@@ -1,72 +1,48 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { maxOverItems } from '../../../engine/text/collections.ts'
 import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceActionInput, MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { formatJobSeconds } from '../../story/jobFaults.ts'
-import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
-import { concludeHdfsRun, describeLostHdfsGuarantee } from './concludeHdfsRun.ts'
+import { HEAL_NETWORK_REMEDY } from '../../explanation.ts'
+import type { LabStory, SuggestedChange } from '../../story/labStory.ts'
+import { listHdfsFileRequests } from './fileRequests.ts'
 import { chooseHdfsKeySteps } from './hdfsKeySteps.ts'
-import { describeHdfsOutcome } from './hdfsOutcome.ts'
-import { type FinishedHdfsRun, isHdfsNodeLive, listBlocksByLiveReplicas } from './hdfsRun.ts'
-import { listHdfsFileRequests } from './requestOutcomes.ts'
-
-function measure(run: FinishedHdfsRun): RunMeasure[] {
-  const { end, scenario } = run
-  const requests = listHdfsFileRequests(run)
-  const failed = requests.filter(({ hasSucceeded }) => !hasSucceeded)
-  const { live, replicas } = listBlocksByLiveReplicas(end)[0] ?? {}
-  const longest_us = maxOverItems(
-    requests,
-    ({ operation }) => (operation?.returned_us ? operation.returned_us - operation.invoked_us : 0),
-    0,
-  )
-  return [
-    {
-      label: 'Failed requests',
-      value: `${failed.length} of ${requests.length}`,
-      isBad: failed.length > 0,
-      evidence: isNodeUp(end, NAMENODE) ? [] : [NAMENODE],
-    },
-    {
-      label: 'Fewest live replicas now',
-      value: `${live?.length ?? (Object.keys(mapReduceClusterOf(end).namenode.open).length > 0 ? 'File unfinished' : 'No blocks')}`,
-      isBad: live !== undefined && live.length < scenario.config.replication,
-      evidence: live?.length ? live : replicas,
-    },
-    ...(failed.length > 0 ? [] : [{ label: 'Slowest request', value: formatJobSeconds(longest_us) }]),
-  ]
-}
+import { measureHdfsOutcome } from './hdfsOutcome.ts'
+import { canClientUseHdfs, type FinishedHdfsRun, isHdfsNodeLive, listBlocksByLiveReplicas } from './hdfsRun.ts'
 
 function suggest(run: FinishedHdfsRun): SuggestedChange<MapReduceConfig, MapReduceActionInput> {
-  const { end, changes } = run
+  const { end, changes, scenario } = run
   const [weakest] = listBlocksByLiveReplicas(end)
-  if (end.networkPartition !== undefined)
-    return {
-      question: 'What does the namenode do when the partition heals?',
-      label: 'Heal the network',
-      actions: [{ do: 'heal' }],
-    }
+  const askAbout = (event: string) =>
+    !canClientUseHdfs(end)
+      ? { question: `Can HDFS serve requests after ${event}?`, measure: 'namenode' }
+      : weakest?.live.length === 0
+        ? { question: `Is every block available after ${event}?`, measure: 'unavailableBlocks' }
+        : { question: `How many replicas does each block have after ${event}?`, measure: 'underReplicated' }
+  if (end.networkPartition !== undefined) return { ...askAbout('the partition heals'), ...HEAL_NETWORK_REMEDY }
   const needed = [NAMENODE, MAPREDUCE_CLIENT, ...(weakest?.replicas ?? [])].find((name) => !isNodeUp(end, name))
-  const isLucky = describeLostHdfsGuarantee(run) !== undefined && isNodeUp(end, MAPREDUCE_CLIENT)
+  const hasFewerReplicas = scenario.config.replication < (run.originalScenario?.config.replication ?? 0)
+  // After the user has lowered the replication factor, a lost block teaches more than a recovery.
+  const isLucky = hasFewerReplicas && canClientUseHdfs(end) && weakest?.live.length === scenario.config.replication
   if (needed !== undefined && !isLucky)
     return {
-      question: `What changes when ${needed === NAMENODE || needed === MAPREDUCE_CLIENT ? 'the ' : ''}${needed} recovers?`,
+      ...askAbout(`${needed === NAMENODE || needed === MAPREDUCE_CLIENT ? 'the ' : ''}${needed} recovers`),
       label: `Recover ${needed}`,
       actions: [{ do: 'recover', node: needed }],
     }
   if (weakest === undefined || weakest.live.length === 0)
     return {
-      question: 'Where does the namenode place the blocks of a new file?',
+      question: 'Does the write of a new file succeed?',
+      measure: `write:${scenario.actions.length}`,
       label: 'Write a file',
-      actions: [{ do: 'write', client: MAPREDUCE_CLIENT, file: `new${end.operations.length}.txt`, bytes: 128 }],
+      actions: [{ do: 'write', client: MAPREDUCE_CLIENT, file: `new${end.operations.length}.txt`, bytes: 64 }],
     }
   const last = listHdfsFileRequests(run).at(-1)
   const repair = changes.findLast(({ step }) => step.kind === 'recover' || step.kind === 'heal')?.step.index ?? 0
   if (last?.command.do === 'read' && !last.hasSucceeded && last.firstStep < repair && isNodeUp(end, last.node))
     return {
       question: `Does the read of ${last.command.file} succeed now?`,
+      measure: `read:${scenario.actions.length}`,
       label: 'Read again',
       actions: [
         {
@@ -80,6 +56,7 @@ function suggest(run: FinishedHdfsRun): SuggestedChange<MapReduceConfig, MapRedu
     }
   return {
     question: `Can HDFS repair ${weakest.id} if ${weakest.live.length > 1 ? 'all its datanodes crash at once' : 'its only datanode crashes'}?`,
+    measure: 'unavailableBlocks',
     label: `Crash ${weakest.live.join(', ')}`,
     actions: weakest.live.map((node) => ({ do: 'crash', node })),
   }
@@ -99,9 +76,7 @@ function secondsUntilConsequence({ end, scenario }: FinishedHdfsRun): number | u
 /** Explains a run of the MapReduce lab that has no job. */
 export const hdfsStory: LabStory<FinishedHdfsRun> = {
   keySteps: chooseHdfsKeySteps,
-  conclude: concludeHdfsRun,
-  outcome: describeHdfsOutcome,
-  measure,
+  outcome: measureHdfsOutcome,
   suggest,
   secondsUntilConsequence,
 }

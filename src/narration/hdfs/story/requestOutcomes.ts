@@ -1,231 +1,214 @@
-import type { Address } from '../../../engine/kernel/role.ts'
+// The result and the duration of each read, write, append and delete.
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import type { OperationRecord } from '../../../engine/record/recording.ts'
-import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { ascendingBy, distinctItems, filterByKind, findById, indexItemsBy } from '../../../engine/text/collections.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import { type HdfsWriteResult, hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
+import { capitalize, formatCount, formatOrdinal } from '../../../engine/text/plural.ts'
+import { hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
+import { formatHdfsFailure } from '../../../protocols/hdfs/failures.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
-import type { HdfsTimer } from '../../../protocols/hdfs/messages.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
-import {
-  type HdfsUserCommand,
-  type MapReduceMessage,
-  mapReduceMessageLabel,
-} from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { identifyRequestByAction } from '../../causes/requestEvidence.ts'
-import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
-import type { Conclusion } from '../../story/labStory.ts'
+import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
+import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
+import { formatOutcomeTime, numberOfReading, textReading, timeReading } from '../../story/outcome.ts'
 import { nodeAsSentenceObject } from '../nodePhrases.ts'
+import { type HdfsFileRequest, listHdfsFileRequests, listMessagesOfRequest } from './fileRequests.ts'
 import {
   datanodesInSentence,
-  explainMissingReplicas,
+  describeReplicaLocations,
   type FinishedHdfsRun,
-  formatHdfsSeconds,
-  type HdfsFinding,
-  type HdfsFrame,
-  listBlocksByLiveReplicas,
+  type HdfsCause,
+  type HdfsValue,
+  listHdfsMessages,
 } from './hdfsRun.ts'
+import { describeTimeouts, listHdfsRequestTimeouts, listTimeoutsOfCauses } from './requestTimeouts.ts'
 
-/** A read, write, append or delete. */
-export interface HdfsFileRequest {
-  /** The same in every repetition of the run. */
-  readonly id: string
-  readonly command: HdfsUserCommand
-  readonly node: string
-  /** Such as "The read of book.txt". */
-  readonly subject: string
-  readonly firstStep: number
-  /** The last step of the run, if the request never returned. */
-  readonly lastStep: number
-  /** Undefined if the request never started, because its node was down. */
-  readonly operation: OperationRecord['operation'] | undefined
-  readonly hasSucceeded: boolean
-}
+const resultOf = ({ operation }: HdfsFileRequest) =>
+  fieldsOf<{ bytes: number; offset: number; being_written: true }>(operation?.result)
 
-export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): HdfsFileRequest[] {
-  const records = indexItemsBy(recording.operationRecords, (record) => recording.step(record.invokedStep)?.action)
-  const crashes = filterByKind(recording.steps, 'crash')
-  return scenario.actions
-    .flatMap((action, i) => {
-      if (!('file' in action)) return []
-      const command: HdfsUserCommand = action
-      const node = action.client ?? MAPREDUCE_CLIENT
-      // A request to a crashed node has no step of its own, so it is placed at the crash.
-      const crashStep = crashes.findLast((crash) => crash.node === node)?.index
-      const { operation, invokedStep = crashStep, returnedStep = crashStep ?? 0 } = records.get(i) ?? {}
-      if (action.omitted || invokedStep === undefined) return []
-      return {
-        id: identifyRequestByAction({ scenario }, i),
-        command,
-        node,
-        subject: `The ${command.do === 'delete' ? 'deletion' : command.do} ${command.do === 'append' ? 'to' : 'of'} ${command.file}`,
-        firstStep: invokedStep,
-        lastStep: Math.min(returnedStep, recording.length),
-        operation,
-        hasSucceeded: operation?.result !== undefined && fieldsOf(operation.result).why === undefined,
-      }
-    })
-    .sort(ascendingBy('firstStep'))
-}
+const durationOf = ({ operation }: HdfsFileRequest) => (operation?.returned_us ?? 0) - (operation?.invoked_us ?? 0)
 
-export const resultOfHdfsRequest = ({ operation }: HdfsFileRequest) =>
-  fieldsOf<{ why: string; bytes: number; offset: number; being_written: true }>(operation?.result)
-
-export const durationOfHdfsRequest = ({ operation }: HdfsFileRequest): string =>
-  formatHdfsSeconds((operation?.returned_us ?? 0) - (operation?.invoked_us ?? 0))
-
-export const findHdfsWriteResult = (
-  { command, operation }: HdfsFileRequest,
-  frame: HdfsFrame,
-): HdfsWriteResult | undefined =>
-  operation && command.do === 'write' ? hdfsWriteResultOf(operation, mapReduceClusterOf(frame).namenode) : undefined
-
-/** Whether a message or timer belongs to a request. Leases and pipeline timers do not name their request. */
-function belongsToRequest(input: unknown, { command, operation }: HdfsFileRequest): boolean {
-  const { kind, writer, reader, user } = fieldsOf<MapReduceMessage | HdfsTimer>(input)
-  if (kind === 'noRelay') return command.do === 'write'
-  if (kind === 'askLease' || kind === 'lease') return command.do === 'append'
-  return (writer ?? reader ?? user) === `${command.do} ${operation?.id}`
-}
-
-export const listMessagesOfRequest = ({ recording }: FinishedHdfsRun, request: HdfsFileRequest): MessageRecord[] =>
-  recording.steps
-    .slice(request.firstStep - 1, request.lastStep)
-    .flatMap(({ sent }) => sent.flatMap((id) => recording.message(id) ?? []))
-    .filter(({ message }) => belongsToRequest(message, request))
-
-/** Says what happened to a lost or delayed message, as a clause that can follow "because". */
-export function describeMessageFault({ lost, from, to, message }: MessageRecord): Sentence {
-  const receiver = nodeAsSentenceObject(to)
-  if (lost === 'receiverDown') return say`${receiver} was down`
-  if (lost === 'partition') return say`a partition separated ${nodeAsSentenceObject(from)} from ${receiver}`
-  return say`the message “${mapReduceMessageLabel(message as MapReduceMessage)}” to ${receiver} was ${lost ? 'lost' : 'delayed'}`
-}
-
-type FailureCause = Pick<HdfsFinding, 'says' | 'failedNodes' | 'fault'>
-
-function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): FailureCause {
+function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentence | undefined {
   const { command, node, operation, lastStep } = request
   const frame = run.recording.frame(lastStep)
+  const program =
+    node === MAPREDUCE_CLIENT ? ['the client program'] : say`the client program on ${nodeInSentence(node)}`
+  if (operation === undefined) return say`${program} could not start the request`
   const why = ((frame.last?.facts ?? []) as MapReduceFact[]).find((fact) => fact.kind === 'operationFailed')?.why
-  const text = resultOfHdfsRequest(request).why
-  const name = nodeAsSentenceObject(node)
-  if (operation === undefined) return { says: say`${name} was down and could not start it`, failedNodes: [node] }
-  if (!isNodeUp(frame, node) || text === `${node} crashed`) {
-    const subject = node === MAPREDUCE_CLIENT ? name : say`the client program ran on ${name}, which`
-    return { says: say`${subject} crashed in the middle of it`, failedNodes: [node] }
-  }
-  if (text === undefined) return { says: say`the run ended before it was finished` }
-  if (why?.kind === 'noSuchFile' || why?.kind === 'fileExists' || why?.kind === 'fileLeased') return { says: [text] }
-  const fault = listHdfsRequestTimeouts(run, request).at(-1)?.fault
-  const isNamenodeFault = fault !== undefined && [fault.from, fault.to].includes(NAMENODE)
-  const needed = mapReduceClusterOf(frame).namenode.files[command.file]?.at(fieldsOf<typeof why>(why).index ?? -1)
-  const block = findById(listBlocksByLiveReplicas(frame), needed?.id)
-  if (isNamenodeFault && why?.kind !== 'noDatanode' && why?.kind !== 'leaseExpired' && why?.kind !== 'blockUnavailable')
-    return { says: say`${describeMessageFault(fault)}, and only the namenode can place and locate blocks`, fault }
-  if (block?.live.length === 0) return { says: explainMissingReplicas(frame, block, true), failedNodes: block.replicas }
-  return { says: fault ? say`${describeMessageFault(fault)} and ${text}` : [text], fault }
+  if (!isNodeUp(frame, node) || frame.last?.kind === 'recover' || why?.kind === 'crashed')
+    return say`${program} stopped in the middle of the request`
+  const timeouts = listHdfsRequestTimeouts(run, request)
+  const last = timeouts.at(-1)
+  if (last?.silent === NAMENODE && last.step.index === lastStep)
+    return say`${last.waiter} got no reply from the namenode, which every request needs for the file’s metadata`
+  if (why === undefined) return undefined
+  const block = mapReduceClusterOf(frame).namenode.files[command.file]?.at(fieldsOf<typeof why>(why).index ?? -1)
+  if (block?.replicas.length && /^(?:lastB|b)lockUn/.test(why.kind))
+    return say`${describeReplicaLocations(block)}, which ${why.kind === 'blockUnreadable' ? 'sent no data in time' : 'the namenode had marked dead'}`
+  const silent = distinctItems(timeouts.flatMap(({ silent }) => (silent === NAMENODE ? [] : String(silent))))
+  const isRefusal = 'file' in why && why.kind !== 'noDatanode'
+  return silent.length === 0 || isRefusal
+    ? [formatHdfsFailure(why)]
+    : say`the replies of ${datanodesInSentence(silent)} did not arrive in time, and ${formatHdfsFailure(why)}`
 }
 
-/** @param frame the moment that the sentence describes. A failed write's lease can expire long after the failure. */
-export function describeFailedHdfsRequest(
+function explainSuccess(run: FinishedHdfsRun, request: HdfsFileRequest): Sentence {
+  const { command, node, lastStep } = request
+  const { bytes = 0, offset = 0, being_written } = resultOf(request)
+  const received = listMessagesOfRequest(run, request).filter(({ lost, endStep }) => !lost && endStep <= lastStep)
+  if (command.do === 'delete')
+    return say`the namenode removes only the name, and leaves the blocks to garbage collection`
+  if (command.do === 'write') {
+    const blocks = listHdfsMessages(received, 'complete').at(-1)?.message.blocks ?? []
+    const holders = distinctItems(blocks.flatMap(({ replicas }) => replicas)).sort()
+    if (holders.length === 0) return say`an empty file needs only a name at the namenode`
+    return say`${datanodesInSentence(holders)} acknowledged its ${formatFileSize(bytes)}, in ${formatCount(blocks.length, 'block')} of at most ${formatFileSize(run.scenario.config.block_bytes)}`
+  }
+  if (command.do === 'append')
+    return say`the primary ${nodeInSentence(listHdfsMessages(received, 'appended').at(-1)?.from ?? '')} chose offset ${offset}, and every replica wrote the record there`
+  if (bytes < command.length)
+    return say`the file ${being_written ? 'was still being written' : 'ends before the requested range does'}`
+  const replies = listHdfsMessages(received, 'data').filter(({ message }) => message.data !== null)
+  const sources = distinctItems(replies.map(({ from }) => String(from)))
+  return say`the namenode gave the locations, and ${nodeAsSentenceObject(node)} read ${sources.length > 0 ? say`directly from ${datanodesInSentence(sources)}` : 'from its own disk'}`
+}
+
+/** Returns the cell of the table and the predicate of the sentence. */
+function formatResult(request: HdfsFileRequest, frame: FinishedHdfsRun['end']): [cell: string, predicate: string] {
+  const { command, operation, hasSucceeded } = request
+  const size = formatFileSize(resultOf(request).bytes ?? 0)
+  if (hasSucceeded) return command.do === 'read' ? [size, `returns ${size}`] : ['Succeeds', 'succeeds']
+  const write = operation && command.do === 'write' && hdfsWriteResultOf(operation, mapReduceClusterOf(frame).namenode)
+  if (!write || write.stored_bytes === 0) return ['Fails', 'fails']
+  if (write.outcome === 'written') return ['Not confirmed', 'is stored but never confirmed']
+  const stored = formatFileSize(write.stored_bytes)
+  return [`Fails at ${stored}`, `fails after ${stored}`]
+}
+
+const explainResult = (run: FinishedHdfsRun, request: HdfsFileRequest): Sentence | undefined =>
+  (request.hasSucceeded ? explainSuccess : explainFailure)(run, request)
+
+/** Returns the sentence for the key step in which a request ends. */
+export function describeHdfsRequest(run: FinishedHdfsRun, request: HdfsFileRequest): Sentence {
+  const [, predicate] = formatResult(request, run.recording.frame(request.lastStep))
+  const outcome = (request.hasSucceeded ? changedValueInSentence : wrongValueInSentence)(
+    `The ${request.name} ${predicate}`,
+  )
+  const reason = explainResult(run, request)
+  return reason ? say`${outcome}, because ${reason}.` : say`${outcome}.`
+}
+
+function explainDuration(
   run: FinishedHdfsRun,
   request: HdfsFileRequest,
-  frame = run.end,
-): HdfsFinding {
-  const write = findHdfsWriteResult(request, frame)
-  const rest =
-    write?.outcome === 'recovered'
-      ? `; when the lease expired, the namenode closed the file with ${formatFileSize(write.stored_bytes)}`
-      : write?.outcome === 'written'
-        ? '; but the namenode had already closed the file, so the file is complete'
-        : ''
-  const cause = explainFailure(run, request)
+  causes: readonly HdfsCause[],
+): Sentence | undefined {
+  // A wait does not explain why a request has become faster.
+  const isFaster = causes.some(
+    ({ without }) => without && Number(numberOfReading(without.reading)) > durationOf(request),
+  )
+  if (isFaster) return undefined
+  const timeouts = listTimeoutsOfCauses(run, request, causes)
+  const waiting = describeTimeouts(run, timeouts)
+  const { fault } = timeouts[0] ?? {}
+  const hasLongerTimeout = causes.some(
+    ({ change, repeated }) =>
+      change.settings?.includes('config.timeout_s') &&
+      !listHdfsFileRequests(repeated).some((other) =>
+        listMessagesOfRequest(repeated, other).some(({ lost, to }) => lost && to === fault?.to),
+      ),
+  )
+  if (waiting && hasLongerTimeout && fault?.lost === 'receiverDown')
+    return say`the namenode had not yet marked ${nodeInSentence(fault.to)} dead, so ${waiting}`
+  const { holder } =
+    run.facts('primaryUnavailable')?.find(({ step }) => step.index > request.firstStep && step.index < request.lastStep)
+      ?.fact ?? {}
+  return waiting && holder !== undefined && request.command.do === 'append'
+    ? say`the append timed out, and a new primary had to wait until the lease of ${nodeInSentence(holder)} expired`
+    : waiting
+}
+
+function measureRequest(run: FinishedHdfsRun, request: HdfsFileRequest, all: readonly HdfsFileRequest[]): HdfsValue[] {
+  const { actionIndex, command, operation, hasSucceeded, lastStep } = request
+  const alike = all.filter(({ name }) => name === request.name)
+  const name = `${alike.length > 1 ? `${formatOrdinal(alike.indexOf(request) + 1)} ` : ''}${request.name}`
+  const [cell, predicate] = formatResult(request, run.end)
+  const present = (causes: readonly HdfsCause[]): Pick<ValueExplanation, 'moment' | 'lostMessage'> => {
+    const fault = listTimeoutsOfCauses(run, request, causes)[0]?.fault
+    const lostMessage = hasSucceeded && fault?.lost === 'dropped' ? fault.id : undefined
+    const isByUser = run.changes.some(({ step }) => step.action === actionIndex)
+    // The client's card shows only the latest request, so the figure must go back to an earlier one.
+    const isHidden = operation && all.some((later) => later.operation && later.lastStep > lastStep)
+    const subject = `${isByUser ? 'your' : hasSucceeded ? 'the delayed' : 'the failed'} ${command.do} request`
+    const isShown = isHidden && (isByUser || !hasSucceeded || lostMessage !== undefined)
+    return { lostMessage, moment: isShown ? { step: lastStep, subject } : undefined }
+  }
+  const result: HdfsValue = {
+    id: `${command.do}:${run.idOfAction(actionIndex)}`,
+    label: capitalize(name),
+    reading: textReading(cell),
+    isBad: !hasSucceeded,
+    isDetail: request !== all.at(-1),
+    request: actionIndex,
+    explain: (causes) => ({
+      ...present(causes),
+      kind: hasSucceeded ? 'requestSucceeded' : 'requestFailed',
+      outcome: `The ${name} ${predicate}`,
+      mechanism: explainResult(run, request),
+    }),
+  }
+  if (!hasSucceeded) return [result]
+  const isRetried = listHdfsRequestTimeouts(run, request).length > 0
+  const duration: HdfsValue = {
+    id: `${command.do}Time:${run.idOfAction(actionIndex)}`,
+    label: `Time of ${name}`,
+    reading: timeReading(durationOf(request)),
+    isDetail: true,
+    isNotable: isRetried,
+    request: actionIndex,
+    explain: (causes) => ({
+      ...present(causes),
+      kind: isRetried ? 'requestRetried' : 'requestTime',
+      outcome: `The ${name} succeeds after ${formatOutcomeTime(durationOf(request))}${formatInsteadOf(causes)}`,
+      mechanism: explainDuration(run, request, causes),
+    }),
+  }
+  return [result, duration]
+}
+
+export const measureHdfsRequests = (run: FinishedHdfsRun, requests: readonly HdfsFileRequest[]): HdfsValue[] =>
+  requests.flatMap((request) => measureRequest(run, request, requests))
+
+export function measureDuplicateRecords(run: FinishedHdfsRun, requests: readonly HdfsFileRequest[]): HdfsValue {
+  const repeated = mapReduceClusterOf(run.end).workers.flatMap(({ state }) =>
+    Object.values(state.blocks)
+      .flatMap(({ parts = [] }) => parts.flatMap(({ record }) => record ?? []))
+      .filter((record, i, all) => all.indexOf(record) < i),
+  )
+  const records = distinctItems(repeated)
+  const subject = ['No record is', `Record “rec ${records[0]}” is`][records.length] ?? `${records.length} records are`
+  const explainRetries = (): Sentence | undefined => {
+    const appends = requests.filter(({ command }) => command.do === 'append')
+    const hasTimeout = appends.some((append) => listHdfsRequestTimeouts(run, append).length > 0)
+    if (records.length === 0) return hasTimeout ? undefined : say`no append was retried after a timeout`
+    return hasTimeout
+      ? say`an append timed out after a replica had written the record, and the retry wrote it again`
+      : undefined
+  }
   return {
-    ...cause,
-    kind: 'requestFailed',
-    says: say`${wrongValueInSentence(`${request.subject} failed`)}, because ${cause.says}${rest}.`,
+    id: 'duplicateRecords',
+    label: 'Duplicate records',
+    reading: textReading(formatTruncatedList(records.map((record) => `rec ${record}`)) || 'None'),
+    isDetail: true,
+    isNotable: records.length > 0,
+    explain: () => ({
+      kind: records.length > 0 ? 'duplicateRecord' : 'noDuplicateRecord',
+      outcome: `${subject} stored more than once`,
+      mechanism: explainRetries(),
+    }),
   }
-}
-
-/** Says what a node did after a timeout, which the message that it sent shows. */
-function describeReaction({ recording }: FinishedHdfsRun, timeout: Step, fault: MessageRecord): Sentence {
-  const { to = NAMENODE, message } = recording.message(timeout.sent[0] as number) ?? {}
-  const kind = (message as MapReduceMessage | undefined)?.kind ?? ''
-  const receiver = nodeAsSentenceObject(to)
-  const reactions: Readonly<Record<string, Sentence>> = {
-    read: say`asked the next replica, on ${receiver}`,
-    // A datanode cannot know which later node of its pipeline is down, so it may turn to that very node.
-    write: to === fault.to ? say`tried the rest of the pipeline again` : say`sent the block to ${receiver}`,
-    stored: say`ended the pipeline with fewer replicas`,
-    appended: say`told ${receiver} to retry`,
-  }
-  // The reader runs on a datanode's machine, but it is not that datanode.
-  const subject = kind === 'read' ? 'the reader' : nodeAsSentenceObject(timeout.node as Address)
-  return say`${subject} timed out and ${reactions[kind] ?? say`asked ${receiver} again`}`
-}
-
-export interface HdfsRequestTimeout {
-  readonly request: HdfsFileRequest
-  readonly step: number
-  /** The lost or delayed message that caused the timeout. */
-  readonly fault: MessageRecord
-  readonly cause: Sentence
-  readonly reaction: Sentence
-}
-
-export function listHdfsRequestTimeouts(run: FinishedHdfsRun, request: HdfsFileRequest): HdfsRequestTimeout[] {
-  return run.recording.steps.slice(request.firstStep, request.lastStep).flatMap((step) => {
-    if (step.kind !== 'timer' || !belongsToRequest(step.input, request)) return []
-    const awaited = listMessagesOfRequest(run, { ...request, firstStep: step.causedBy ?? 1, lastStep: step.index - 1 })
-    const fault = awaited.find(({ lost }) => lost) ?? awaited.find(({ earlierPlans }) => earlierPlans)
-    return fault
-      ? {
-          request,
-          step: step.index,
-          fault,
-          cause: describeMessageFault(fault),
-          reaction: describeReaction(run, step, fault),
-        }
-      : []
-  })
-}
-
-/** Returns the datanodes that store an appended record more than once. */
-export const listDuplicateRecordHolders = (
-  { end }: FinishedHdfsRun,
-  { operation, command }: HdfsFileRequest,
-): string[] =>
-  mapReduceClusterOf(end).workers.flatMap(({ name, state }) => {
-    const parts = command.do === 'append' ? Object.values(state.blocks).flatMap((block) => block.parts ?? []) : []
-    return operation && parts.filter(({ record }) => record === operation.id).length > 1 ? name : []
-  })
-
-export function describeSuccessfulHdfsRequest(run: FinishedHdfsRun, request: HdfsFileRequest): Conclusion {
-  const { command, subject, node } = request
-  const { bytes = 0, offset = 0, being_written } = resultOfHdfsRequest(request)
-  const { block_bytes } = run.scenario.config
-  const listSenders = (kind: string) => {
-    const replies = listMessagesOfRequest(run, request).filter(
-      ({ message }) => (message as MapReduceMessage).kind === kind,
-    )
-    return distinctItems(replies.map(({ from }) => String(from)))
-  }
-  const explain = (): Sentence => {
-    if (command.do === 'write')
-      return say`its ${formatFileSize(bytes)} went to the datanodes as ${formatCount(Math.ceil(bytes / block_bytes), 'block')}, because a block holds at most ${formatFileSize(block_bytes)}`
-    if (command.do === 'delete') return say`the namenode removes only the name, and garbage collection frees the blocks`
-    if (command.do === 'append')
-      return say`the record is at offset ${offset} on every replica, because the primary ${datanodesInSentence(listSenders('appended').slice(-1))} chose that offset for all`
-    if (bytes < command.length)
-      return say`it returned ${formatFileSize(bytes)}, because the file ${being_written ? 'was still being written' : 'ends before the requested range does'}`
-    const sources = listSenders('data')
-    return say`the namenode gave only the locations, and ${nodeAsSentenceObject(node)} read ${formatFileSize(bytes)} ${sources.length > 0 ? say`directly from ${datanodesInSentence(sources)}` : 'from its own disk'}`
-  }
-  return { kind: 'requestSucceeded', says: say`${changedValueInSentence(`${subject} succeeded`)}: ${explain()}.` }
 }

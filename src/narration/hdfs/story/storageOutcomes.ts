@@ -1,175 +1,196 @@
+// Whether the stored blocks can be read, and how many replicas they have.
+import { greatest } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import type { MessageRecord, Step } from '../../../engine/record/step.ts'
-import { distinctItems, filterByKind, findById, namesOfItems } from '../../../engine/text/collections.ts'
-import { fieldsOf } from '../../../engine/text/fields.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { hasRepairableFileOrBlock } from '../../../protocols/hdfs/namenode/onDemandMaintenance.ts'
-import { formatBalancerOutcome, formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
-import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import { countReading, formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
 import {
-  datanodesInSentence,
-  explainMissingReplicas,
+  type BlockWithLiveReplicas,
+  canClientUseHdfs,
+  describeReplicaLocations,
   type FinishedHdfsRun,
-  type HdfsFinding,
-  type HdfsFrame,
+  type HdfsValue,
   isHdfsNodeLive,
   listBlocksByLiveReplicas,
+  listHdfsMessages,
 } from './hdfsRun.ts'
+import { describeHdfsRepair } from './maintenanceOutcomes.ts'
 
-export const isNamenodeUnavailable = (end: HdfsFrame): boolean =>
-  !isNodeUp(end, NAMENODE) || (isNodeUp(end, MAPREDUCE_CLIENT) && !isHdfsNodeLive(end, MAPREDUCE_CLIENT))
+type Blocks = readonly BlockWithLiveReplicas[]
 
-/** Describes the data that the client cannot read at the end of the run. */
-export function describeUnavailableHdfsData({ end }: FinishedHdfsRun): HdfsFinding | undefined {
-  const isDown = !isNodeUp(end, NAMENODE)
-  if (isNamenodeUnavailable(end))
-    return {
-      kind: 'namenodeUnavailable',
-      parts: ['namenode'],
-      failedNodes: [isDown ? NAMENODE : MAPREDUCE_CLIENT],
-      says: say`${wrongValueInSentence('The client cannot read or write any file')}, because only the ${nodeInSentence(NAMENODE)} knows where the blocks are, and ${isDown ? 'it is down' : 'a partition separates the two'}.`,
-    }
-  const [first, ...others] = listBlocksByLiveReplicas(end).filter(({ live }) => live.length === 0)
-  const outcome =
-    others.length > 0 ? `${others.length + 1} blocks are unavailable` : `A block of ${first?.file} is unavailable`
-  return (
-    first && {
-      kind: 'blockUnavailable',
-      parts: ['unavailable'],
-      failedNodes: first.replicas,
-      says: say`${wrongValueInSentence(outcome)} and cannot be re-replicated, because ${others.length > 0 ? 'no live datanode has them: ' : ''}${explainMissingReplicas(end, first, false)}.`,
-    }
-  )
-}
+const nameBlocks = ([first, ...others]: Blocks, one: string, several: string): string =>
+  others.length > 0 ? `${others.length + 1} blocks ${several}` : `Block ${first?.id} ${one}`
 
-/** Describes the latest period in which all datanodes of a block were down, if a recovery ended it. */
-export function findEndedBlockOutage({
-  recording,
-}: FinishedHdfsRun): (HdfsFinding & { duration: string; recovery: Step }) | undefined {
-  const steps = recording.steps.filter(({ kind }) => kind === 'crash' || kind === 'recover')
-  for (const recovery of filterByKind(steps, 'recover').reverse()) {
-    const { node, index, time_us } = recovery
-    const frame = recording.frame(index - 1)
-    const block = listBlocksByLiveReplicas(frame).find(
-      ({ replicas }) => replicas.includes(node as string) && replicas.every((name) => !isNodeUp(frame, name)),
-    )
-    const crash = steps.findLast((step) => step.index < index && block?.replicas.includes(step.node as string))
-    if (block === undefined || crash === undefined) continue
-    const seconds = Math.round((time_us - crash.time_us) / 1e6)
-    const duration = seconds > 0 ? `for ${seconds} s` : 'briefly'
-    return {
-      kind: 'blockAvailableAgain',
-      parts: ['outage', 'unavailable'],
-      failedNodes: block.replicas,
-      duration,
-      recovery,
-      brief: say`Block ${block.id} was unavailable ${duration}, until ${nodeInSentence(node as string)} recovered with its disk.`,
-      says: say`${changedValueInSentence(`Block ${block.id} was unavailable ${duration}`)}, because ${explainMissingReplicas(frame, block, true)}; then ${nodeInSentence(node as string)} recovered with its disk.`,
-    }
+export function measureNamenodeAccess({ end }: FinishedHdfsRun): HdfsValue {
+  const isBad = !isNodeUp(end, NAMENODE) || (isNodeUp(end, MAPREDUCE_CLIENT) && !canClientUseHdfs(end))
+  return {
+    id: 'namenode',
+    label: 'Namenode',
+    reading: textReading(isBad ? 'Unreachable' : 'Reachable'),
+    isBad,
+    isDetail: true,
+    evidence: isBad ? [NAMENODE] : [],
+    explain: () =>
+      isBad
+        ? {
+            kind: 'namenodeUnavailable',
+            outcome: 'The client cannot read or write any file',
+            mechanism: say`only the namenode knows where the blocks are, and the client cannot reach it`,
+          }
+        : { kind: 'namenodeAvailable', outcome: 'The namenode can serve the client' },
   }
-  return undefined
 }
 
-/** Returns the copies that re-replication has sent. The balancer's moves are not among them. */
-export const listRepairCopies = ({ recording }: FinishedHdfsRun): MessageRecord[] =>
-  recording.messages.filter(
-    ({ message }) =>
-      fieldsOf<MapReduceMessage>(message).kind === 'replica' && !fieldsOf<MapReduceMessage>(message).moves,
-  )
+export function measureUnavailableBlocks(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
+  const lost = blocks.filter(({ live }) => live.length === 0)
+  return {
+    id: 'unavailableBlocks',
+    label: 'Unavailable blocks',
+    reading: countReading(lost.length),
+    isBad: lost.length > 0,
+    explain: (causes) =>
+      lost[0]
+        ? {
+            kind: 'blockUnavailable',
+            outcome: `${nameBlocks(lost, 'is', 'are')} unavailable`,
+            mechanism: say`${describeReplicaLocations(lost[0])}, so the namenode has no live replica to copy`,
+          }
+        : {
+            kind: 'blocksAvailable',
+            outcome: 'Every block is available',
+            mechanism: describeHdfsRepair(run, causes),
+          },
+  }
+}
 
-/** Returns the time at which the namenode recorded the last re-replicated block. */
-export const findEndOfHdfsRepair = (run: FinishedHdfsRun): number | undefined =>
-  listRepairCopies(run).length > 0
-    ? run.recording.step(run.recording.milestones.findLast(({ kind }) => kind === 'fullyReplicated')?.step ?? 0)
-        ?.time_us
+/** Measures the longest period in which all datanodes of a block were down. */
+export function measureBlockOutage({ recording, end }: FinishedHdfsRun): HdfsValue {
+  const crashes = filterByKind(recording.steps, 'crash')
+  const outages = [...filterByKind(recording.steps, 'recover'), undefined].flatMap((recovery) => {
+    const frame = recovery ? recording.frame(recovery.index - 1) : end
+    const block = listBlocksByLiveReplicas(frame).find(
+      ({ replicas }) =>
+        replicas.includes(String(recovery?.node ?? replicas[0])) && replicas.every((name) => !isNodeUp(frame, name)),
+    )
+    const crash = crashes.findLast(
+      ({ index, node }) => index < (recovery?.index ?? Infinity) && block?.replicas.includes(String(node)),
+    )
+    return block && crash ? { block, recovery, duration_us: (recovery?.time_us ?? end.now_us) - crash.time_us } : []
+  })
+  const { block, recovery, duration_us = 0 } = greatest(outages, (outage) => outage.duration_us) ?? {}
+  return {
+    id: 'outage',
+    label: 'Longest block outage',
+    reading: block ? timeReading(duration_us) : textReading('None'),
+    isBad: block !== undefined,
+    isDetail: true,
+    ...(block &&
+      recovery && {
+        explain: () => ({
+          kind: 'blockAvailableAgain',
+          outcome: `Block ${block.id} is unavailable ${duration_us > 0 ? `for ${formatOutcomeTime(duration_us)}` : 'briefly'}`,
+          mechanism: say`${describeReplicaLocations(block)}, so no datanode could serve the block until ${nodeInSentence(recovery.node ?? '')} was back`,
+        }),
+      }),
+  }
+}
+
+function explainMissingRepair({ end }: FinishedHdfsRun, { live }: BlockWithLiveReplicas): Sentence | undefined {
+  const { length } = mapReduceClusterOf(end).workers.filter(({ name }) => isHdfsNodeLive(end, name))
+  if (!isNodeUp(end, NAMENODE)) return say`only a running namenode can order the copies that replace missing replicas`
+  return length > live.length || live.length === 0
+    ? undefined
+    : say`only ${formatCount(length, 'datanode is', 'datanodes are')} live, and a datanode stores a block at most once`
+}
+
+export function measureUnderReplication(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
+  const { replication } = run.scenario.config
+  const lacking = blocks.filter(({ live }) => live.length < replication)
+  return {
+    id: 'underReplicated',
+    label: 'Under-replicated blocks',
+    reading: countReading(lacking.length),
+    isBad: lacking.length > 0,
+    isDetail: true,
+    isNotable: true,
+    explain: (causes) => {
+      if (blocks.length === 0) return { kind: 'empty', outcome: 'No file has a finished block' }
+      if (lacking[0])
+        return {
+          kind: 'underReplicated',
+          outcome: `${nameBlocks(lacking, 'has', 'have')} fewer than ${formatCount(replication, 'live replica')}`,
+          mechanism: explainMissingRepair(run, lacking[0]),
+        }
+      return {
+        kind: 'replicated',
+        outcome: describeFullReplication(run, blocks),
+        mechanism: describeHdfsRepair(run, causes) ?? (causes.length > 0 ? undefined : describePipelines(run)),
+      }
+    },
+  }
+}
+
+function describeFullReplication({ scenario }: FinishedHdfsRun, blocks: Blocks): string {
+  const { replication } = scenario.config
+  const hasSurplus = blocks.at(-1)?.live.length !== replication
+  return `Every block has ${hasSurplus ? 'at least ' : ''}${formatCount(replication, 'live replica')}`
+}
+
+const describePipelines = ({ recording, scenario }: FinishedHdfsRun): Sentence | undefined =>
+  scenario.config.replication > 1 && listHdfsMessages(recording.messages, 'copy').length === 0
+    ? say`the write pipeline passed each block from one datanode to the next, and the acks came back to the writer`
     : undefined
 
-export function describeHdfsBalancing({ end }: FinishedHdfsRun): HdfsFinding | undefined {
-  const { outcome, moves = [] } = mapReduceClusterOf(end).namenode.balancing ?? {}
-  if (!outcome) return undefined
-  const targets = moves.flatMap(({ phase, to }) => (phase === 'done' ? to : []))
-  const reason =
-    'meanUse' in outcome
-      ? `every live datanode was ${targets.length > 0 ? 'then' : 'already'} close to the mean disk usage of ${formatDiskUsage(outcome.meanUse)}`
-      : outcome.kind === 'noMovableBlock'
-        ? 'the placement rules and its limit per round allowed no further move'
-        : formatBalancerOutcome(outcome)
-  const moved = targets.length > 0 ? say` to ${datanodesInSentence(distinctItems(targets))} and stopped` : ''
-  const unreached = moves.find(({ to }) => !isHdfsNodeLive(end, to))?.to
-  const failure = targets.length === 0 && unreached ? say`its move to ${nodeInSentence(unreached)} failed, and ` : ''
+export function measureFewestReplicas(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
+  const { replication } = run.scenario.config
+  const value = { id: 'fewestReplicas', label: 'Fewest live replicas' }
+  if (blocks[0] === undefined) return { ...value, reading: textReading('No blocks') }
+  const { live, replicas } = blocks[0]
+  const isNotable = replication !== (run.originalScenario ?? run.scenario).config.replication
+  const explain: HdfsValue['explain'] = (causes) => {
+    const repair = describeHdfsRepair(run, [])
+    const tolerance = `so a block tolerates ${replication > 1 ? formatCount(replication - 1, 'datanode failure') : 'no datanode failure'}`
+    return {
+      kind: 'crashTolerance',
+      outcome: `${describeFullReplication(run, blocks)}${formatInsteadOf(causes)}`,
+      mechanism: say`the replication factor is ${replication}, ${repair ? say`and ${repair}` : tolerance}`,
+    }
+  }
   return {
-    kind: 'rebalanced',
-    parts: ['balancer', 'balancerTime'],
-    failedNodes: targets.length === 0 && unreached ? [unreached] : [],
-    says: say`${changedValueInSentence(`The balancer moved ${formatCount(targets.length, 'block')}`)}${moved}, because ${failure}${reason}.`,
+    ...value,
+    reading: countReading(live.length),
+    isBad: live.length < replication,
+    isNotable,
+    evidence: live.length > 0 ? live : replicas,
+    ...(isNotable && live.length >= replication && { explain }),
   }
 }
 
-function explainUnderReplication({ end }: FinishedHdfsRun): Pick<HdfsFinding, 'says' | 'failedNodes'> {
-  const cluster = mapReduceClusterOf(end)
-  const failedNodes = namesOfItems(cluster.workers).filter((name) => !isHdfsNodeLive(end, name))
-  const live = cluster.workers.length - failedNodes.length
-  const reason = hasRepairableFileOrBlock(end, cluster)
-    ? 're-replication has not finished yet'
-    : live >= cluster.namenode.replication
-      ? 'no other live datanode has space for it'
-      : `only ${formatCount(live, 'datanode is', 'datanodes are')} live, and each stores a block at most once`
-  if (failedNodes.length === 0) return { says: [reason] }
-  const status = failedNodes.some((name) => isNodeUp(end, name)) ? 'unreachable' : 'down'
+export function measureRackTolerance({ end }: FinishedHdfsRun, blocks: Blocks): HdfsValue {
+  const { datanodes } = mapReduceClusterOf(end).namenode
+  const listRacks = ({ live }: BlockWithLiveReplicas) => distinctItems(live.map((name) => datanodes[name]?.rack))
+  const exposed = blocks.filter((block) => listRacks(block).length === 1)
   return {
-    says: say`${datanodesInSentence(failedNodes)} ${failedNodes.length > 1 ? 'are' : 'is'} ${status} and ${reason}`,
-    failedNodes,
+    id: 'blocksInOneRack',
+    label: 'Blocks in one rack',
+    reading: countReading(exposed.length),
+    isDetail: true,
+    explain: () =>
+      exposed[0]
+        ? {
+            kind: 'rackExposed',
+            outcome: `${nameBlocks(exposed, 'does', 'do')} not survive a rack failure`,
+            mechanism: say`only rack ${listRacks(exposed[0]).join()} has a live replica of ${exposed[0].id}`,
+          }
+        : {
+            kind: 'rackTolerated',
+            outcome: 'Every available block survives a rack failure',
+            mechanism: say`the namenode has placed the replicas of each block in at least two racks`,
+          },
   }
-}
-
-/** Describes how well the blocks are replicated at the end of a run in which all of them are available. */
-export function describeHdfsReplication(run: FinishedHdfsRun): HdfsFinding {
-  const { replication, datanodes } = mapReduceClusterOf(run.end).namenode
-  const blocks = listBlocksByLiveReplicas(run.end)
-  const [weakest] = blocks
-  if (weakest === undefined)
-    return { kind: 'empty', says: say`${changedValueInSentence('HDFS stores no data')}, because no file has a block.` }
-  if (weakest.live.length < replication) {
-    const cause = explainUnderReplication(run)
-    return {
-      ...cause,
-      kind: 'underReplicated',
-      parts: ['underReplicated'],
-      says: say`${wrongValueInSentence(`Block ${weakest.id} has only ${weakest.live.length} of ${replication} replicas`)}, because ${cause.says}.`,
-    }
-  }
-  const outcome = `Every block has ${formatCount(replication, 'replica')}`
-  // A copy explains nothing if its datanode has since crashed, or if it has since been deleted.
-  const copies = listRepairCopies(run).filter(
-    ({ message, lost, to }) =>
-      !lost && findById(blocks, fieldsOf<MapReduceMessage>(message).block)?.live.includes(String(to)),
-  )
-  if (copies.length > 0) {
-    const ids = distinctItems(copies.flatMap(({ message }) => fieldsOf<MapReduceMessage>(message).block ?? []))
-    // A list of blocks before a list of datanodes would read as pairs.
-    const isAmbiguous = ids.length > 1 && copies.some(({ to }) => to !== copies[0]?.to)
-    const copied = isAmbiguous ? formatCount(ids.length, 'block') : formatTruncatedList(ids.sort())
-    const targets = datanodesInSentence(distinctItems(copies.map(({ to }) => String(to))).sort())
-    const marked = filterByKind(run.recording.milestones, 'markDead').flatMap(({ args }) => args.map(String))
-    const failedNodes = distinctItems(marked).sort()
-    const repair = say`${marked.length > 0 ? say`marked ${datanodesInSentence(failedNodes)} dead and ` : ''}had ${copied} copied to ${targets}`
-    return {
-      kind: 'reReplicated',
-      parts: ['repair'],
-      failedNodes,
-      says: say`${changedValueInSentence(`${outcome} again`)}: the namenode ${repair}.`,
-      brief: say`The namenode ${repair}.`,
-    }
-  }
-  const spansRacks = blocks.every(({ live }) => new Set(live.map((name) => datanodes[name]?.rack)).size > 1)
-  const tolerance = spansRacks
-    ? ' in more than one rack, so the data survives the failure of a whole rack'
-    : replication > 1
-      ? `, so the data survives ${formatCount(replication - 1, 'crash', 'crashes')}, but not the failure of a rack that has all replicas of a block`
-      : ', so a single crash can make a file unreadable'
-  return { kind: 'replicated', parts: ['tolerance'], says: say`${changedValueInSentence(outcome)}${tolerance}.` }
 }

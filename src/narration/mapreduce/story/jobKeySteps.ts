@@ -9,11 +9,8 @@ import { mapReduceProtocol } from '../../../protocols/mapreduce/protocol.ts'
 import { MAPREDUCE_MASTER, parseAttemptId } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
-import {
-  describeFailedHdfsRequest,
-  describeSuccessfulHdfsRequest,
-  listHdfsFileRequests,
-} from '../../hdfs/story/requestOutcomes.ts'
+import { listHdfsFileRequests } from '../../hdfs/story/fileRequests.ts'
+import { describeHdfsRequest } from '../../hdfs/story/requestOutcomes.ts'
 import { joinSentences, changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
 import { narrateStep } from '../../stepSentence.ts'
 import { explainSilenceOfNode } from '../../story/jobFaults.ts'
@@ -106,7 +103,7 @@ function describeUserRead(run: FinishedJobRun): StoryStep[] {
   const start = run.changes.findLast(({ action }) => action.do === 'read')?.step
   const request = start && listHdfsFileRequests(run).find(({ firstStep }) => firstStep === start.index)
   if (!start || !request) return []
-  const { says } = (request.hasSucceeded ? describeSuccessfulHdfsRequest : describeFailedHdfsRequest)(run, request)
+  const says = describeHdfsRequest(run, request)
   return [
     { step: start.index, label: 'Read', headline: narrateStep(start, mapReduceProtocol), show: { nodes: true } },
     { step: request.lastStep, label: 'Read ends', headline: says, show: { nodes: true } },
@@ -176,9 +173,7 @@ function describeMilestone(
       const silences =
         dead.every((worker) => run.recording.statusAt(worker, step) === 'crashed') && dead.length > 1
           ? say`${dead.length} workers crashed`
-          : joinSentences(
-              dead.slice(0, 2).map((worker) => explainSilenceOfNode(run, worker, [MAPREDUCE_MASTER], step).says),
-            )
+          : joinSentences(dead.slice(0, 2).map((worker) => explainSilenceOfNode(run, worker, MAPREDUCE_MASTER, step)))
       const headline =
         dead.length === 0
           ? say`The master learns that ${nodeInSentence(name)} ${mark('has restarted')} and lost its work${tasks && `, so it must run ${tasks} again`}.`

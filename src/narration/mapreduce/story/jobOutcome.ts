@@ -1,85 +1,180 @@
+// The values that say whether a job has succeeded, and when.
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
-import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
-import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
-import { mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
-import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
+import { areEqualAsJson } from '../../../engine/record/difference.ts'
+import { isViolation } from '../../../engine/run/violations.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
+import { listJobWarnings, mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
+import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import { createJobOutcome, formatJobEnd } from '../../story/jobFaults.ts'
-import type { OutcomePart } from '../../story/labStory.ts'
-import { countLocalReads } from '../placement/taskPlacements.ts'
-import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
+import { listHdfsFileRequests } from '../../hdfs/story/fileRequests.ts'
+import { measureHdfsRequests } from '../../hdfs/story/requestOutcomes.ts'
+import {
+  findJobEnd,
+  findLastStepWithMilestone,
+  formatInsteadOfJobEnd,
+  hasFaultInScript,
+} from '../../story/jobFaults.ts'
+import type { Cause, StoryValue, ValueExplanation } from '../../story/labStory.ts'
+import { countReading, formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { measureDataFlowOfJob, measureLocalReads } from './jobDataFlow.ts'
+import { explainBlockedJob, explainFailureOfJob, findFailureOfJob } from './jobFailure.ts'
+import { measureOutputOfJob } from './jobOutputAccess.ts'
+import { explainTimeOfJob } from './jobRecovery.ts'
+import { describeJobResult, describeNumericText, describeWrongOutput, type JobStatement } from './jobResult.ts'
+import { explainStragglerOfJob } from './jobStraggler.ts'
+import { type FinishedJobRun, type JobValue, summarizeJobRun } from './jobSummary.ts'
 
-const STATUS_TEXTS = {
-  jobDone: 'the job gives the correct output',
-  clientNotNotified: 'the client never learns that the job is done',
-  outputWrong: 'the output is wrong',
-  outputUnavailable: 'a part of the output cannot be read',
-  jobFailed: 'the job fails',
-  jobNotStarted: 'the job does not start',
-  jobUnfinished: 'the job does not finish',
-} as const
+/** The schedule of a job with more attempts or workers has no space for labels. */
+const MAX_SCHEDULE_SIZE = { tasks: 12, workers: 8 }
 
-export const isBlockFailure = ({ kind }: JobFailure): boolean =>
-  kind === 'blockUnavailable' || kind === 'blockUnreadable'
-
-/** Returns the block of the output that has the fewest live replicas. A deleted file has no holders. */
-export function findWeakestOutputBlock(run: FinishedJobRun) {
-  const { job, namenode, workers } = summarizeJobRun(run)
-  return [...(job?.reduces.keys() ?? [])]
-    .flatMap((file) =>
-      (blocksOfOutputFile(namenode, file) ?? [{ id: '' }]).map(({ id }) => {
-        const holders = workers.filter(({ state }) => state.blocks[id])
-        return { file, holders, live: holders.filter(({ isUp }) => isUp) }
-      }),
-    )
-    .sort((a, b) => a.live.length - b.live.length)[0]
-}
-
-export function classifyJobRun(run: FinishedJobRun): keyof typeof STATUS_TEXTS {
-  const summary = summarizeJobRun(run)
-  const { isDone, client, job } = summary
-  if (!isDone)
-    return (client.why ?? job?.why) ? 'jobFailed' : client.phase === 'idle' ? 'jobNotStarted' : 'jobUnfinished'
-  if (findWeakestOutputBlock(run)?.live.length === 0 || isNodeCrashed(run.end, NAMENODE)) return 'outputUnavailable'
-  const verdict =
-    run.end.verdicts[mapReduceProperties.properties.findIndex(({ name }) => name === 'OutputIsDirectCount')]
-  if (findCombinerOutputMismatch(summary) || (verdict?.holds === false && verdict.outside === undefined))
-    return 'outputWrong'
-  return client.phase === 'done' ? 'jobDone' : 'clientNotNotified'
-}
-
-export function describeOutcomeOfJob(run: FinishedJobRun): OutcomePart[] {
-  const { isDone, client, job, counters, wasted, workers } = summarizeJobRun(run)
-  const status = { id: 'status', says: STATUS_TEXTS[classifyJobRun(run)] }
-  const failure = client.why ?? job?.why
-  const spare = Math.min(run.scenario.config.replication, workers.length) - 1
-  const tolerance = createJobOutcome('replication', 'HDFS tolerates', count(spare, 'failed worker'))
-  if (!isDone) {
-    const cause = failure && rootCauseOfFailure(failure)
-    // If several blocks are lost, it is chance which of them ends the job.
-    const needsHdfs = cause && (isBlockFailure(cause) || (cause.kind === 'noAnswer' && cause.node === NAMENODE))
-    const reason = needsHdfs ? 'HDFS cannot read or write one of its blocks' : cause && formatJobFailure(cause)
-    return [status, ...(reason ? [{ id: 'failure', says: `the job fails, because ${reason}` }] : []), tolerance]
-  }
-  const live = findWeakestOutputBlock(run)?.live.length
-  const failedReads = Object.values(client.reads).filter(({ phase }) => phase === 'failed').length
-  return [
+export function measureOutcomeOfJob(run: FinishedJobRun): StoryValue<FinishedJobRun>[] {
+  const { isDone, job, wasted } = summarizeJobRun(run)
+  const status = measureStatus(run)
+  const output = isDone ? measureOutputOfJob(run) : []
+  const dataFlow = isDone ? measureDataFlowOfJob(run) : []
+  const maps = job?.maps.length ?? 0
+  const mapsDone = isDone ? maps : (job?.mapsDone ?? 0)
+  const [now, before = now] = [run.scenario.config, run.originalScenario?.config]
+  // These two settings also change the time, but the data flow shows better what they do.
+  const isTimeFirst = run.changes.length > 0 || (now.combiner === before.combiner && now.reducers === before.reducers)
+  const values: JobValue[] = [
     status,
-    tolerance,
-    createJobOutcome('output', 'the output has', count(counters.REDUCE_OUTPUT_RECORDS ?? 0, 'pair')),
-    createJobOutcome('files', 'the reducers write', count(job?.reduces.length ?? 0, 'file')),
-    createJobOutcome('pairs', 'the reducers receive', count(counters.REDUCE_INPUT_RECORDS ?? 0, 'pair')),
-    createJobOutcome('time', 'the job ends after', formatJobEnd(run)),
-    createJobOutcome(
-      'locality',
-      'the master places',
-      `${count(job ? countLocalReads(job).local : 0, 'map task')} beside the input`,
-    ),
-    createJobOutcome('wasted', 'the job wastes', count(wasted.length, 'task attempt')),
-    createJobOutcome('reads', 'the client has', count(failedReads, 'failed read')),
-    ...(live === undefined
-      ? []
-      : [createJobOutcome('replicas', 'each output file has at least', count(live, 'live replica'))]),
+    ...output.filter(({ isBad }) => isBad),
+    ...(isTimeFirst ? [] : dataFlow),
+    measureTime(run),
+    {
+      id: 'mapTasksDone',
+      label: 'Map tasks done',
+      reading: countReading(mapsDone, maps || undefined),
+      isBad: status.isBad && mapsDone < maps,
+    },
+    ...(isTimeFirst ? dataFlow : []),
+    ...output.filter(({ isBad }) => !isBad),
+    ...(isDone ? measureLocalReads(run) : []),
+    {
+      id: 'wastedAttempts',
+      label: 'Wasted task attempts',
+      reading: countReading(wasted.length),
+      isDetail: true,
+      // A live worker is drawn with its current task, which need not be the wasted one.
+      evidence: distinctItems(wasted.map(({ worker }) => worker)).filter(
+        (worker) => isDone || isNodeCrashed(run.end, worker),
+      ),
+    },
   ]
+  const request = run.scenario.actions.findLastIndex((action) => /^(re)?submit$/.test(action.do) && !action.omitted)
+  return [...values.map((value) => ({ ...value, request })), ...measureHdfsRequests(run, listHdfsFileRequests(run))]
+}
+
+const findVerdict = ({ end }: FinishedJobRun, property: string) =>
+  end.verdicts[mapReduceProperties.properties.findIndex(({ name }) => name === property)]
+
+/** Only the built-in word count is checked against an independent implementation. */
+const isKnownCorrect = (run: FinishedJobRun): boolean =>
+  summarizeJobRun(run).isSum && findVerdict(run, 'OutputIsDirectCount')?.holds === true
+
+function isOutputWrong(run: FinishedJobRun): boolean {
+  const summary = summarizeJobRun(run)
+  const isDeleted = run.scenario.actions.some((action) => action.do === 'delete')
+  return (
+    findCombinerOutputMismatch(summary) !== undefined ||
+    (summary.isDone && !isDeleted && isViolation(findVerdict(run, 'OutputIsDirectCount')))
+  )
+}
+
+const describeSuccess = (run: FinishedJobRun): string =>
+  isKnownCorrect(run) ? 'The job gives the correct output' : 'The job finishes'
+
+function measureStatus(run: FinishedJobRun): JobValue {
+  const { isDone, client, job } = summarizeJobRun(run)
+  const status = (text: string, isBad: boolean, explain?: JobValue['explain']): JobValue => ({
+    id: 'job',
+    label: 'Job',
+    reading: textReading(text),
+    isBad,
+    explain,
+  })
+  if (isDone) {
+    if (isOutputWrong(run))
+      return status('Wrong output', true, () => ({ kind: 'outputWrong', ...describeWrongOutput(run) }))
+    if (listJobWarnings(client).length > 0)
+      return status('May be wrong', true, () => ({ kind: 'jobDone', ...describeNumericText(run) }))
+    // After a fault that the job has survived, its time says more than its result.
+    const isTold = !hasFaultInScript(run) || findLastStepWithMilestone(run, 'rerunJob') !== undefined
+    const explain: JobValue['explain'] = (causes) => ({ kind: 'jobDone', ...explainSuccess(run, causes) })
+    return status(isKnownCorrect(run) ? 'Correct' : 'Finishes', false, isTold ? explain : undefined)
+  }
+  const failure = client.why ?? job?.why
+  if (failure)
+    return status('Fails', true, (causes) => ({
+      kind: 'jobFailed',
+      outcome: 'The job fails',
+      ...explainFailureOfJob(run, failure, causes),
+    }))
+  if (client.phase === 'idle')
+    return status('Not started', hasFaultInScript(run), () => ({
+      kind: 'jobNotStarted',
+      outcome: 'No task has run',
+      mechanism: ['the client has not submitted the job'],
+    }))
+  const mechanism = explainBlockedJob(run)
+  return mechanism
+    ? status('Blocked', true, () => ({ kind: 'jobBlocked', outcome: 'The job cannot finish', mechanism }))
+    : status('Running', false, () => ({
+        kind: 'jobRunning',
+        outcome: `The job is still running after ${formatOutcomeTime(run.end.now_us)}`,
+      }))
+}
+
+function explainSuccess(run: FinishedJobRun, causes: readonly Cause<FinishedJobRun>[]): JobStatement {
+  if (findLastStepWithMilestone(run, 'rerunJob'))
+    return {
+      outcome: describeSuccess(run),
+      mechanism: ['the client submitted the job again, and all its tasks ran from the start'],
+    }
+  if (!causes.some(({ repeated }) => isOutputWrong(repeated))) return describeJobResult(run)
+  return {
+    outcome: 'The output matches a sequential run',
+    mechanism: run.scenario.config.combiner ? undefined : ['reduce gets all original values of each key'],
+  }
+}
+
+function measureTime(run: FinishedJobRun): JobValue {
+  const { isDone } = summarizeJobRun(run)
+  const end = isDone ? findJobEnd(run) : findFailureOfJob(run)
+  const value = { id: 'jobTime', label: 'Ends after' }
+  if (end === undefined) return { ...value, reading: textReading('No end') }
+  const time = formatOutcomeTime(end.time_us)
+  // The time at which a job has failed is no number to compare with.
+  if (!isDone) return { ...value, reading: textReading(`${time} (fails)`) }
+  return {
+    ...value,
+    reading: timeReading(end.time_us),
+    explain: (causes): ValueExplanation => {
+      const comparison = formatInsteadOfJobEnd(run, causes)
+      const outcome = `${describeSuccess(run)} after ${time}${comparison}`
+      if (causes.length > 0 || comparison) {
+        const show = causes.length > 0 && needsSchedule(run) ? { schedule: true } : undefined
+        return { kind: 'jobDone', outcome, mechanism: explainTimeOfJob(run, causes), show }
+      }
+      const result = describeJobResult(run, 'It')
+      return { ...result, kind: 'jobDone', outcome: `${outcome}. ${result.outcome}` }
+    },
+  }
+}
+
+/**
+ * Whether the job has waited for a straggler, or the user has made tasks of a small job run again with crashes. The
+ * finished columns look the same however long the job took, so only the schedule shows the waiting.
+ */
+function needsSchedule(run: FinishedJobRun): boolean {
+  const { job, workers, wasted } = summarizeJobRun(run)
+  const [now, before] = [run.scenario.config, run.originalScenario?.config]
+  if (run.changes.length === 0) return explainStragglerOfJob(run) !== undefined
+  // The author of a program needs to see that its output has survived the crash.
+  if (prerecordedJobOf(now) || !areEqualAsJson(now.job, before?.job ?? 'wordcount')) return false
+  if (!job || job.chain || findLastStepWithMilestone(run, 'rerunJob')) return false
+  if (job.maps.length + job.reduces.length > MAX_SCHEDULE_SIZE.tasks || workers.length > MAX_SCHEDULE_SIZE.workers)
+    return false
+  return run.changes.every(({ step }) => step.kind === 'crash' && wasted.some(({ worker }) => worker === step.node))
 }

@@ -5,6 +5,7 @@ import { descendingBy, distinctItems } from '../../../engine/text/collections.ts
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
 import { changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { formatOutcomeTime } from '../../story/outcome.ts'
 import { slowdownOfAttempt } from '../attemptSlowdown.ts'
 import { formatMapReduceTasks } from '../jobPhrases.ts'
 import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
@@ -12,10 +13,8 @@ import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
 /** A slow worker holds up the job only if its map task ends this many times later than those of the other workers. */
 const MIN_DELAY_FACTOR = 1.25
 
-const formatTime = (time_us: number) => `${Math.round(time_us / 1e5) / 10} s`
-
 /** Explains a job that had to wait for a map task on a slow worker, because backup tasks are off. */
-export function explainStragglerOfJob(run: FinishedJobRun): { step: StoryStep; conclusion: Sentence } | undefined {
+export function explainStragglerOfJob(run: FinishedJobRun): { step: StoryStep; mechanism: Sentence } | undefined {
   const { job, isDone } = summarizeJobRun(run)
   if (!job || !isDone || run.scenario.config.speculative) return undefined
   const finished = job.maps
@@ -32,9 +31,9 @@ export function explainStragglerOfJob(run: FinishedJobRun): { step: StoryStep; c
     step: {
       step: run.recording.steps.find(hasNormalMapEnded)?.index ?? 0,
       label: 'Straggler',
-      headline: say`After ${formatTime(lastNormal.end_us)}, the fast workers have no map task left. They must ${mark(`wait for ${task}`)}, because it runs on the slow worker ${worker}.`,
+      headline: say`After ${formatOutcomeTime(lastNormal.end_us)}, the fast workers have no map task left. They must ${mark(`wait for ${task}`)}, because it runs on the slow worker ${worker}.`,
     },
-    conclusion: say`${mark(`The map phase takes ${formatTime(last.end_us)}`)}, because ${task} runs on the slow worker ${worker}. The fast workers are done after ${formatTime(lastNormal.end_us)}, but without backup tasks they cannot help.`,
+    mechanism: say`without a backup task, the job has to wait for ${task} on the slow worker ${worker}`,
   }
 }
 
@@ -48,5 +47,5 @@ export function explainSpeedChange(run: FinishedJobRun, worker: Address): Senten
   const tasks = formatMapReduceTasks(distinctItems(slowed.map(({ id }) => id)))
   return tasks === ''
     ? undefined
-    : say`The slow worker ${nodeInSentence(worker)} ran ${tasks}, and a job ends only when its slowest task is done`
+    : say`the slow worker ${nodeInSentence(worker)} ran ${tasks}, and a job ends only when its slowest task is done`
 }

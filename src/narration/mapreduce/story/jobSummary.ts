@@ -18,10 +18,11 @@ import {
 } from '../../../protocols/mapreduce/state.ts'
 import { formatQuotedKey } from '../../../protocols/mapreduce/text/phrases.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
-import type { FinishedRun } from '../../story/labStory.ts'
+import type { FinishedRun, StoryValue } from '../../story/labStory.ts'
 import { formatKeyOrValue } from '../pairText.ts'
 
 export type FinishedJobRun = FinishedRun<MapReduceState, MapReduceConfig, MapReduceFact, MapReduceAction>
+export type JobValue = StoryValue<FinishedJobRun>
 
 /** A key with the list of values that its reducer received. */
 export interface ReducedKey {
@@ -46,8 +47,14 @@ export const partsOfReducer = (task: number): string[] => [`reduce ${task}`, `ou
 export const formatReducedKey = ({ key }: ReducedKey): string =>
   formatQuotedKey(keyAsText(key), shorten(keyAsText(key)))
 
+/** A string gets quotes, so that "1" differs from 1. A list or an object reads as in the figure. */
+export function formatValueInSentence(value: ValueOfPair): string {
+  const shown = pairValueForDisplay(value)
+  return typeof value === 'string' && !/^[[{"']/.test(value) ? `"${shown}"` : formatKeyOrValue(shown)
+}
+
 export function formatReducedValues({ values }: ReducedKey): string {
-  const texts = values.slice(0, MAX_SHOWN_VALUES).map((value) => formatKeyOrValue(pairValueForDisplay(value)))
+  const texts = values.slice(0, MAX_SHOWN_VALUES).map(formatValueInSentence)
   // A list is cut between two values, because a part of a number would look like another number.
   const shown = texts.filter((_, i) => texts.slice(0, i + 1).join(', ').length <= MAX_LIST_CHARACTERS)
   if (shown.length === 0) return formatCountWithSeparators(values.length, 'long value')

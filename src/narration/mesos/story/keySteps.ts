@@ -18,9 +18,9 @@ import { narrateStep, narrateStepWithoutSends } from '../../stepSentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import { NEXT_OFFER_CRITERION_TEXTS } from '../phrases.ts'
-import { keepShareDiagram } from './scheduling.ts'
+import { describeMesosRepair } from './messageRepairs.ts'
 import type { FinishedMesosRun } from './tasks.ts'
-import { describeMesosRepair } from './toleratedFaults.ts'
+import { keepShareDiagram } from './views.ts'
 
 const MAX_KEY_STEPS = 6
 

@@ -1,43 +1,221 @@
-import { isNodeCrashed } from '../../../engine/kernel/world.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import { isTaskActive } from '../../../protocols/mesos/state.ts'
-import type { OutcomePart } from '../../story/labStory.ts'
+import { group, max, mean, sort } from 'd3-array'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { distinctItems, findByKind } from '../../../engine/text/collections.ts'
+import { isMesosLeaderUp, leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
+import {
+  formatResourceShare,
+  nonzeroResourceKinds,
+  resourceAmount,
+  sumResources,
+} from '../../../protocols/mesos/resources.ts'
+import { say } from '../../sentence.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
+import { countReading, formatOutcomeTime, formatReading, textReading } from '../../story/outcome.ts'
+import { measureStuckMesosTasks, measureUnreportedMesosTasks } from './failureValues.ts'
+import { explainLostMesosTask } from './faultEffects.ts'
+import { explainMesosAllocation, explainMesosTaskStart, explainRemoteMesosTask } from './scheduling.ts'
 import {
   type FinishedMesosRun,
-  formatMesosFinishTime,
+  findMesosTaskIn,
+  idOfMesosTask,
   isMesosTaskRemote,
+  listMesosFrameworksOf,
   listMesosTaskHistories,
+  listRemainingMesosAgents,
+  type MesosCause,
   type MesosTaskHistory,
+  type MesosTasks,
+  nameMesosTasks,
 } from './tasks.ts'
+import { type MesosValue, measureMesosFinishTime, measureStartedMesosTasks } from './taskValues.ts'
+import { chooseMesosOutcomeView } from './views.ts'
 
-export function describeMesosOutcome(run: FinishedMesosRun): OutcomePart[] {
+/** In a larger run, a single task is not worth a conclusion. */
+const MAX_EXPLAINED_TASKS = 50
+
+export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readonly MesosValue[]): MesosValue[] {
   const tasks = listMesosTaskHistories(run)
-  const time = formatMesosFinishTime(run)
-  const count = (verb: string, matches: (task: MesosTaskHistory) => unknown) =>
-    distinctItems(tasks.map(({ framework }) => framework)).map((name) => {
-      const value = formatCount(tasks.filter((task) => task.framework === name && matches(task)).length, 'task')
-      return { id: `${name} ${verb}`, says: `${name} ${verb} ${value}`, value }
-    })
-  const harm = (id: string, clause: string, otherwise: string, matches: (task: MesosTaskHistory) => unknown) => {
-    const value = formatCount(tasks.filter(matches).length, 'task')
-    return tasks.some(matches) ? [{ id, says: `${clause} ${value}`, value, otherwise }] : []
-  }
-  const isLost = (task: MesosTaskHistory) =>
-    task.attempt > 1 ||
-    task.state === 'failed' ||
-    (isTaskActive(task) && !task.hasFinished && isNodeCrashed(run.end, task.agent ?? ''))
-  return [
-    ...(time ? [{ id: 'finishTime', says: `the last task finishes after ${time}`, value: time }] : []),
-    ...count('finishes', (task) => task.hasFinished),
-    ...count('starts', (task) => task.execution),
-    ...harm('lost', 'the frameworks lose', 'no task is lost', isLost),
-    ...harm(
-      'unreported',
-      'no framework learns of the end of',
-      'the end of every finished task is reported',
-      (task) => task.hasFinished && isTaskActive(task),
+  const requests = listRequests(run)
+  const requestOfTask = new Map(requests.flatMap(({ index, added }) => added.map((task) => [task, index])))
+  const describe = (id: string, label: string, some: MesosTasks) => ({
+    id,
+    label,
+    isDetail: some !== tasks,
+    request: max(some, (task) => requestOfTask.get(task)),
+  })
+  const finish = (id: string, label: string, some: MesosTasks, subject?: string): MesosValue => ({
+    ...describe(id, label, some),
+    ...measureMesosFinishTime(run, some, subject),
+  })
+  const started = (id: string, label: string, some: MesosTasks, subject: string): MesosValue => ({
+    ...describe(id, label, some),
+    ...measureStartedMesosTasks(run, some, subject),
+  })
+  const frameworks = sort(
+    group(tasks, ({ framework }) => framework),
+    ([, own]) => mean(own, ({ execution }) => (execution ? 1 : 0)),
+  )
+  const startedByFramework = frameworks.map(([name, own]) =>
+    started(`started:${name}`, `Tasks started by ${name}`, own, `${name} starts`),
+  )
+  const allStarted = started('started', 'Tasks started', tasks, 'The agents start')
+  const jobs = [...group(tasks, ({ framework, job }) => (job === null ? framework : `${framework}’s ${job}`))]
+  const failures = [...invariants, measureStuckMesosTasks(run), measureUnreportedMesosTasks(run)]
+  const dead = Object.values(leadingMasterState(run.end).agents).filter(({ state }) => state === 'lost')
+  const values: MesosValue[] = [
+    ...failures.filter(({ isBad }) => isBad),
+    ...requests.map(({ index, added }, i) => {
+      const isByUser = run.changes.some(({ step }) => step.action === index)
+      const subject = `${added[0]?.framework}’s ${added.length > 1 ? 'last ' : ''}new task`
+      return finish(
+        `submitted:${run.idOfAction(index)}`,
+        `Finish time of submission ${i + 1}`,
+        added,
+        isByUser ? subject : undefined,
+      )
+    }),
+    finish('finishTime', 'Finish time', tasks, 'The last task'),
+    // If tasks are left waiting, the framework that has come least far is the most telling.
+    ...(tasks.every(({ execution }) => execution)
+      ? [allStarted, ...startedByFramework]
+      : [...startedByFramework, allStarted]),
+    measureRelaunches(run, tasks),
+    ...measureLocality(run, tasks),
+    ...tasks.map((task) => {
+      const name = nameMesosTasks([task])
+      return finish(
+        `task:${idOfMesosTask(task)}`,
+        `Finish time of ${name}`,
+        [task],
+        tasks.length > MAX_EXPLAINED_TASKS ? undefined : name,
+      )
+    }),
+    ...jobs.flatMap(([name, own]) =>
+      own.length > 1 ? finish(`job:${name}`, `Finish time of ${name}`, own, `The last task of ${name}`) : [],
     ),
-    ...harm('remote', 'data locality is lost for', 'no task loses data locality', isMesosTaskRemote),
+    ...failures.filter(({ isBad }) => !isBad),
+    measureLeader(run),
+    ...measurePeak(run, tasks).map((value) => ({ ...value, isDetail: true, request: allStarted.request })),
+    { id: 'deadAgents', label: 'Agents marked dead', reading: countReading(dead.length), isDetail: true },
   ]
+  return values.map((value) => withView(run, value))
+}
+
+/** Adds the figure's view, and highlights the nodes that the conclusion names. */
+function withView(run: FinishedMesosRun, value: MesosValue): MesosValue {
+  const explain: MesosValue['explain'] = (causes) => {
+    const explanation = value.explain?.(causes) as ValueExplanation
+    const parts = [...causes.flatMap(({ change }) => change.name), ...(explanation.mechanism ?? [])]
+    const nodes = distinctItems(parts.flatMap((part) => (typeof part === 'object' && 'node' in part ? part.node : [])))
+    return { ...explanation, subjects: { nodes }, ...chooseMesosOutcomeView(run, value.isBad === true) }
+  }
+  return value.explain ? { ...value, explain } : value
+}
+
+/** Lists the actions that have added tasks. */
+function listRequests(run: FinishedMesosRun): { readonly index: number; readonly added: MesosTasks }[] {
+  return run.recording.steps.flatMap((step) => {
+    const { action: index = -1, node } = step
+    const verb = run.scenario.actions[index]?.do
+    if (verb !== 'submit' && verb !== 'addFramework') return []
+    const [before, after] = [step.before, step.after].map((state) => (state?.role === 'framework' ? state.tasks : {}))
+    const names = Object.keys(after ?? {}).filter((name) => verb === 'addFramework' || !before?.[name])
+    const added = names.flatMap((name) => findMesosTaskIn(run, { framework: String(node), name }) ?? [])
+    return added.length > 0 ? { index, added } : []
+  })
+}
+
+function measureRelaunches(run: FinishedMesosRun, tasks: MesosTasks): MesosValue {
+  const retried = tasks.filter(({ attempt }) => attempt > 1)
+  const [first] = retried
+  return {
+    id: 'relaunched',
+    label: 'Tasks launched again',
+    reading: countReading(retried.length),
+    evidence: listMesosFrameworksOf(retried),
+    explain: (causes) => ({
+      kind: 'relaunched',
+      outcome: `${first ? nameMesosTasks(retried) : 'No task'} ${retried.length > 1 ? 'are' : 'is'} launched again`,
+      mechanism: first && explainLostMesosTask(run, first, causes[0]),
+    }),
+  }
+}
+
+function measureLocality(run: FinishedMesosRun, tasks: MesosTasks): MesosValue[] {
+  if (tasks.every(({ prefers }) => prefers.length === 0)) return []
+  const remote = tasks.filter(isMesosTaskRemote)
+  const hosts = distinctItems(remote.map(({ agent }) => agent ?? ''))
+  const explain: MesosValue['explain'] = () => {
+    const [task] = remote
+    if (task === undefined) return { kind: 'allLocal', outcome: 'No task runs without data locality' }
+    const subject = `${nameMesosTasks(remote)} ${remote.length > 1 ? 'run' : `runs on ${hosts[0]}`}`
+    const mechanism = explainLostMesosTask(run, task) ?? explainRemoteMesosTask(run, task)
+    return { kind: 'remoteTask', outcome: `${subject} without data locality`, mechanism }
+  }
+  return [
+    { id: 'remote', label: 'Tasks without locality', reading: countReading(remote.length), evidence: hosts, explain },
+  ]
+}
+
+/** Measures how the frameworks share the cluster before the first task ends and frees its resources. */
+function measurePeak(run: FinishedMesosRun, tasks: MesosTasks): MesosValue[] {
+  const firstEnd = findByKind(run.recording.milestones, 'finishTask')?.step
+  const peak = firstEnd === undefined ? run.recording.length : firstEnd - 1
+  const when = firstEnd === undefined ? '' : ' before the first task ends'
+  const isLate = ({ execution }: MesosTaskHistory) => (execution?.invokedStep ?? Infinity) > peak
+  const late = tasks.filter(isLate)
+  // The master's records would also change the shares when it loses contact with an idle agent.
+  const capacity = sumResources(listRemainingMesosAgents(run.recording.frame(peak)).map(([, { total }]) => total))
+  const shares = formatTruncatedNameList(
+    sort(
+      group(tasks, ({ framework }) => framework),
+      ([name]) => name,
+    ).map(([name, own]) => {
+      const used = sumResources(own.filter((task) => !isLate(task)))
+      const share = max(
+        nonzeroResourceKinds(capacity),
+        (kind) => resourceAmount(used, kind) / resourceAmount(capacity, kind),
+      )
+      return `${name} ${formatResourceShare(share ?? 0)}`
+    }),
+  )
+  const reading = countReading(tasks.length - late.length, tasks.length)
+  const explainShares = (causes: readonly MesosCause[]): Sentence | undefined => {
+    if (late.length > 0) return explainMesosAllocation(run)
+    const isResized = causes.some(({ change }) => change.action?.do.endsWith('Agent'))
+    return [
+      isResized
+        ? 'a share is a fraction of the whole cluster, whose size has changed'
+        : 'the cluster had enough resources for all tasks',
+    ]
+  }
+  const outcome = `The agents start ${formatReading(reading)} tasks${when}`
+  return [
+    {
+      id: 'startedAtOnce',
+      label: 'Tasks started at once',
+      reading,
+      explain: () => ({ kind: 'startedAtOnce', outcome, mechanism: late[0] && explainMesosTaskStart(run, late[0]) }),
+    },
+    {
+      id: 'shares',
+      label: 'Dominant shares',
+      reading: textReading(shares || 'None'),
+      explain: (causes) => ({
+        kind: 'shares',
+        outcome: `The dominant shares${when} are ${shares}`,
+        mechanism: explainShares(causes),
+      }),
+    },
+  ]
+}
+
+function measureLeader({ end, recording }: FinishedMesosRun): MesosValue {
+  const leader = isMesosLeaderUp(end) ? mesosLeaderOf(end) : undefined
+  const value = { id: 'leader', label: 'Leading master', reading: textReading(leader ?? 'None'), isDetail: true }
+  const election = recording.step(recording.milestones.findLast(({ kind }) => kind === 'becomeLeader')?.step ?? -1)
+  if (leader === undefined || election?.node !== leader) return value
+  const mechanism = say`this standby took over at ${formatOutcomeTime(election.time_us)} and asked all agents and frameworks to register again`
+  return { ...value, explain: () => ({ kind: 'newLeader', outcome: `The new leader is ${leader}`, mechanism }) }
 }

@@ -1,18 +1,17 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { OverlayConfig } from '../../../protocols/overlays/config.ts'
 import { GlobalViewOfOverlay } from '../../../protocols/overlays/globalView.ts'
 import { formatOverlayMessage, type OverlayMessage } from '../../../protocols/overlays/messages.ts'
 import type { OverlayNodeState } from '../../../protocols/overlays/peer.ts'
-import { concludeDhtRun } from '../../dht/story/conclusion.ts'
-import { type DhtStoryRules, describeDhtJoins } from '../../dht/story/dhtRun.ts'
-import { createReplicaGuarantee, describeDhtGuarantees } from '../../dht/story/guarantees.ts'
-import { describeDhtKeyDamage, measureDhtKeys } from '../../dht/story/keyFindings.ts'
+import { type DhtStoryRules, type DhtValue, listLatestDhtCommands } from '../../dht/story/dhtRun.ts'
+import { createReplicaGuarantee, measureDhtGuarantees } from '../../dht/story/guarantees.ts'
+import { measureDhtJoinTime } from '../../dht/story/joinValues.ts'
 import { chooseDhtKeySteps, DHT_HOP_LABEL } from '../../dht/story/keySteps.ts'
-import { describeDhtRequestResults, measureFeaturedDhtRequest } from '../../dht/story/requestFindings.ts'
+import { measureDhtKeyDamage, measureDhtReplicas } from '../../dht/story/keyValues.ts'
+import { measureDhtRequests } from '../../dht/story/requestValues.ts'
 import { suggestNextDhtChange } from '../../dht/story/suggestion.ts'
 import type { LabStory } from '../../story/labStory.ts'
-import { findOutdatedOverlayNodes, findUnfinishedOverlayWork } from '../stuckWork.ts'
-import { explainOverlayTables, type FinishedOverlayRun } from './tableFindings.ts'
+import { findUnfinishedOverlayWork } from '../stuckWork.ts'
+import { type FinishedOverlayRun, measureOutdatedOverlayNodes, measureOverlayJoin } from './overlayValues.ts'
 
 const PRINCIPLES = {
   can: {
@@ -49,54 +48,43 @@ const KEY_STEP_LABELS = {
   tapestryHopChosen: DHT_HOP_LABEL,
   candidatesMerged: 'Closer nodes',
   probeTimedOut: 'Detect crash',
-
   replicasShared: 'Keys move',
 }
 
-function describeCanDimensions(now: OverlayConfig, before = now): string | undefined {
-  if (now.overlay !== 'can' || before.overlay !== 'can' || now.dimensions === before.dimensions) return undefined
-  return now.dimensions > before.dimensions
-    ? 'More dimensions tend to give a node more neighbors, and so shorter paths'
-    : 'Fewer dimensions tend to give a node fewer neighbors, and so longer paths'
-}
-
-const rulesOf = (run: FinishedOverlayRun, { scenario, originalScenario } = run): DhtStoryRules => ({
+const rulesOf = (run: FinishedOverlayRun, { scenario } = run): DhtStoryRules => ({
   guarantees: scenario.config.overlay === 'kademlia' ? [createReplicaGuarantee(run, 'k')] : [],
-  settingEffect: describeCanDimensions(scenario.config, originalScenario?.config),
+  routingStateMeasure: 'repair',
   formatMessage: (message) => formatOverlayMessage(message as OverlayMessage),
   findOwner: (frame, key) => new GlobalViewOfOverlay(frame as Frame<OverlayNodeState>).groundTruth.ownerOf(key),
   describeRouting: () => PRINCIPLES[scenario.config.overlay].routing,
   withoutRetry: scenario.without?.includes('route.retry') ? 'the edited code does not retry' : undefined,
 })
 
+/** "No key is unavailable" must not be all that a conclusion says after a crash. */
+const isNoNews = ({ id, isBad }: DhtValue) => id === 'unavailableKeys' && !isBad
+
+function measureOverlayOutcome(run: FinishedOverlayRun): DhtValue[] {
+  const rules = rulesOf(run)
+  const joins = listLatestDhtCommands(run, 'join')
+  const structure = [...joins.map((join) => measureOverlayJoin(run, rules, join)), ...measureDhtKeyDamage(run)]
+  const repair = measureOutdatedOverlayNodes(run, rules)
+  const { results, costs } = measureDhtRequests(run, rules, structure)
+  const replicas = measureDhtReplicas(run, rules.guarantees.length > 0 ? run.scenario.config.k : undefined)
+  return [
+    ...results.filter((value) => !isNoNews(value)),
+    ...measureDhtGuarantees(run, rules),
+    ...costs,
+    // Without replication, a second replica is left over from a transfer, and would seem to be a gain.
+    ...(rules.guarantees.length > 0 ? [...replicas, repair] : [repair, ...replicas]),
+    ...results.filter(isNoNews),
+    ...joins.flatMap((join) => measureDhtJoinTime<OverlayNodeState>(run, join, ({ isMember }) => isMember)),
+  ]
+}
+
 export const overlayStory = {
   keySteps: (run) =>
     chooseDhtKeySteps(run, rulesOf(run), PRINCIPLES[run.scenario.config.overlay].ownership, KEY_STEP_LABELS),
-  conclude: (run) => concludeDhtRun(run, rulesOf(run), (one) => explainOverlayTables(one, rulesOf(one))),
-  outcome(run) {
-    const view = new GlobalViewOfOverlay(run.end)
-    const repairs = findOutdatedOverlayNodes(view).map((id) => ({
-      id: `nodes repair ${id}`,
-      says: `the routing table or the keys of node ${id} are out of date`,
-      otherwise: `node ${id} needs no repair`,
-    }))
-    const joins = describeDhtJoins(run, (id) => view.members.has(id))
-    const size = `${view.members.size}`
-    return [
-      ...describeDhtRequestResults(run),
-      ...joins.filter(({ value }) => !value),
-      ...describeDhtKeyDamage(run),
-      ...repairs,
-      { id: 'nodes count', says: `the number of live nodes is ${size}`, value: size },
-      // A join that a lost message has cut short ends sooner, which matters less than the damage.
-      ...joins.filter(({ value }) => value),
-      ...describeDhtGuarantees(run, rulesOf(run)),
-    ]
-  },
-  measure(run) {
-    const outdated = findOutdatedOverlayNodes(new GlobalViewOfOverlay(run.end))
-    const tables = { label: 'Nodes that need repair', value: `${outdated.length}`, isBad: outdated.length > 0 }
-    return [...measureFeaturedDhtRequest(run), ...measureDhtKeys(run), tables]
-  },
+  outcome: measureOverlayOutcome,
+  workloadSettings: ['keys'],
   suggest: (run) => suggestNextDhtChange(run, rulesOf(run), findUnfinishedOverlayWork(run.end, run.scenario)),
 } satisfies LabStory<FinishedOverlayRun>

@@ -1,6 +1,7 @@
-// Explains what the replicas store at the end of a run, and which quorums the clients can still reach.
+// Describes what the replicas store at the end of a run.
 
 import type { UserOperation } from '../../../engine/kernel/world.ts'
+import { indexItemsBy } from '../../../engine/text/collections.ts'
 import {
   didOperationSucceed,
   isPutRequest,
@@ -8,73 +9,128 @@ import {
   versionWrittenByPut,
 } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import { type QuorumPutRequest, truncateQuorumLabel, valueStoredOnReplica } from '../../../protocols/quorum/messages.ts'
+import { createReplicaPlacement } from '../../../protocols/quorum/placement.ts'
 import { replicasByAccessedKey } from '../../../protocols/quorum/result.ts'
 import {
   hasVersionOrNewer,
   haveSameVersions,
-  listVersions,
   mergeNewestVersions,
-  type WriteVersion,
+  type ReplicaValueOrNil,
 } from '../../../protocols/quorum/versions.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
+import { countReading, textReading } from '../../story/outcome.ts'
 import { describeWriteOf } from '../describeWrite.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type OperationFinding } from './finding.ts'
-import { findLastReplicaRepair, findObstacleToVersion, toObstacleCause } from './obstacles.ts'
+import { replicasInSentence } from '../phrases.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumFinding, type QuorumValue } from './finding.ts'
+import { findLastReplicaRepair } from './obstacles.ts'
 
-/** Describes the replicas of the latest key on which they differ, or else of the key that was used last. */
-export function inspectFinalReplicas({ end }: FinishedQuorumRun) {
-  const keys = Array.from(replicasByAccessedKey(end), ([key, replicas]) => {
-    const newest = mergeNewestVersions(replicas.map((name) => valueStoredOnReplica(end, name, key)))
-    const outdated = replicas.filter((name) => !haveSameVersions(valueStoredOnReplica(end, name, key), newest))
-    return { key, replicas, newest, outdated }
-  })
-  return keys.findLast(({ outdated }) => outdated.length > 0) ?? keys.at(-1)
+interface FinalKeyState {
+  readonly key: string
+  readonly replicas: readonly string[]
+  readonly newest: ReplicaValueOrNil
+  /** The replicas that lack `newest`. */
+  readonly outdated: readonly string[]
+  /** The last acknowledged write. */
+  readonly written: UserOperation | undefined
 }
 
-export const findLastAcknowledgedWrite = ({ end }: FinishedQuorumRun, key: string): UserOperation | undefined =>
-  end.operations.findLast((one) => isPutRequest(one) && didOperationSucceed(one) && quorumRequestOf(one).key === key)
+function inspectKeys({ end }: FinishedQuorumRun): FinalKeyState[] {
+  const writes = end.operations.filter((one) => isPutRequest(one) && didOperationSucceed(one))
+  const lastWrites = indexItemsBy(writes, (one) => quorumRequestOf(one).key)
+  return Array.from(replicasByAccessedKey(end), ([key, replicas]) => {
+    const newest = mergeNewestVersions(replicas.map((name) => valueStoredOnReplica(end, name, key)))
+    const outdated = replicas.filter((name) => !haveSameVersions(valueStoredOnReplica(end, name, key), newest))
+    return { key, replicas, newest, outdated, written: lastWrites.get(key) }
+  })
+}
 
-/** Returns undefined if the replicas agree without any repair. `step` is the step in which a repair updated the last replica. */
-export function explainFinalReplicas(
-  run: FinishedQuorumRun,
-): (OperationFinding & { readonly step?: number }) | undefined {
-  const { end, recording, scenario } = run
-  const state = inspectFinalReplicas(run)
-  if (state === undefined) return undefined
-  const { key, replicas, newest, outdated } = state
-  const explainAbsence = (nodes: readonly string[], version: WriteVersion) =>
-    toObstacleCause(nodes.map((node) => findObstacleToVersion(run, node, key, version, recording.length)))
+/** Returns the latest key on which the replicas differ, or else the key that was used last, or else an unused key. */
+export function inspectLatestKey(run: FinishedQuorumRun): FinalKeyState {
+  const { config } = run.scenario
+  const keys = inspectKeys(run)
+  const [key = 'x'] = Object.keys(config.placement ?? {})
+  const unused = { key, replicas: createReplicaPlacement(config)(key), newest: null, outdated: [], written: undefined }
+  return keys.findLast(({ outdated }) => outdated.length > 0) ?? keys.at(-1) ?? unused
+}
 
-  const written = findLastAcknowledgedWrite(run, key)
-  const hasHints = end.addresses
-    .map((name) => end.state(name))
-    .some((node) => node?.role === 'replica' && node.hints.length > 0)
-  if (written && !hasHints && !hasVersionOrNewer(newest, versionWrittenByPut(written))) {
-    const outcome = `the acknowledged ${describeWriteOf(formatShortReplicaValue(written.description as QuorumPutRequest))} is lost`
-    return { kind: 'writeLost', outcome, isBad: true, ...explainAbsence(replicas, versionWrittenByPut(written)) }
-  }
-  if (!newest) return undefined
-  const [firstOutdated] = outdated
-  if (firstOutdated !== undefined) {
-    const stored = valueStoredOnReplica(end, firstOutdated, key)
-    const lacking = listVersions(newest).find(({ version }) => !hasVersionOrNewer(stored, version)) ?? newest
-    const nodes = outdated.filter((name) => !hasVersionOrNewer(valueStoredOnReplica(end, name, key), lacking.version))
-    const ofKey = replicasByAccessedKey(end).size > 1 ? ` of key ${truncateQuorumLabel(key)}` : ''
-    const isUnordered = scenario.config.scheme === 'everyone'
-    return {
-      kind: 'replicasDiffer',
-      outcome: isUnordered
-        ? 'the replicas end with different values'
-        : `in the end, the value ${truncateQuorumLabel(lacking.value)}${ofKey} is missing on ${nodes.length} of ${replicas.length} replicas`,
-      ...explainAbsence(nodes, lacking.version),
-      isBad: isUnordered,
-    }
-  }
-  const repair = findLastReplicaRepair(run, recording.steps, key)
-  return (
-    repair && {
-      kind: 'repaired',
-      outcome: `in the end, every replica stores the value ${formatShortReplicaValue(newest)}`,
-      ...repair,
-    }
+/** Returns the step in which a repair has made the replicas agree, if there is one. */
+export function explainReplicaRepair(run: FinishedQuorumRun): (QuorumFinding & { readonly step: number })[] {
+  const state = inspectLatestKey(run)
+  const isAgreed = state.newest && state.outdated.length === 0 && !isWriteLost(run, state)
+  const repair = isAgreed && findLastReplicaRepair(run, run.recording.steps, state.key)
+  const outcome = `now every replica stores the value ${formatShortReplicaValue(state.newest)}`
+  return repair ? [{ kind: 'repaired', outcome, ...repair }] : []
+}
+
+const listHints = ({ end }: FinishedQuorumRun, key: string) =>
+  end.addresses.flatMap((holder) => {
+    const state = end.state(holder)
+    return state?.role === 'replica' ? state.hints.flatMap((hint) => (hint.key === key ? { ...hint, holder } : [])) : []
+  })
+
+const isWriteLost = (run: FinishedQuorumRun, { key, newest, written }: FinalKeyState): boolean =>
+  written !== undefined && !hasVersionOrNewer(newest, versionWrittenByPut(written)) && listHints(run, key).length === 0
+
+/** Returns the number of up-to-date replicas and the newest value of each key. */
+export function measureReplicasOfKeys(run: FinishedQuorumRun): QuorumValue[] {
+  const { recording, scenario } = run
+  const keys = inspectKeys(run)
+  // A read is the reason for a key's row only if nothing has written the key.
+  const records = recording.operationRecords
+  const lastRequests = indexItemsBy(
+    [...records, ...records.filter(({ operation }) => isPutRequest(operation))],
+    ({ operation }) => quorumRequestOf(operation).key,
   )
+  return keys.flatMap((state): QuorumValue[] => {
+    const { key, replicas, newest, outdated } = state
+    const isLost = isWriteLost(run, state)
+    const common = { isDetail: true, request: recording.step(lastRequests.get(key)?.invokedStep ?? 0)?.action }
+    return [
+      {
+        ...common,
+        id: `replicas:${key}`,
+        label: `Up-to-date replicas of key ${key}`,
+        reading: countReading(isLost || !newest ? 0 : replicas.length - outdated.length, replicas.length),
+        isBad: isLost || (scenario.config.scheme === 'everyone' && outdated.length > 0),
+        explain: () => explainReplicasOfKey(run, state, keys.length > 1 ? ` of key ${truncateQuorumLabel(key)}` : ''),
+      },
+      {
+        ...common,
+        id: `value:${key}`,
+        label: `Newest value of key ${key}`,
+        reading: textReading(formatShortReplicaValue(newest)),
+      },
+    ]
+  })
+}
+
+function explainReplicasOfKey(run: FinishedQuorumRun, state: FinalKeyState, ofKey: string): ValueExplanation {
+  const { key, replicas, newest, outdated, written } = state
+  if (written && isWriteLost(run, state)) {
+    const write = describeWriteOf(formatShortReplicaValue(written.description as QuorumPutRequest))
+    return {
+      kind: 'writeLost',
+      outcome: `The acknowledged ${write} is lost`,
+      mechanism: say`no replica has it anymore`,
+    }
+  }
+  if (!newest) return { kind: 'nothingStored', outcome: `No replica stores a value${ofKey}` }
+  const value = `value ${formatShortReplicaValue(newest)}${ofKey}`
+  const lastArrivalWins =
+    run.scenario.config.scheme === 'everyone' ? say`each replica keeps the write that it received last` : undefined
+  if (outdated.length === 0) {
+    const mechanism = findLastReplicaRepair(run, run.recording.steps, key)?.cause ?? lastArrivalWins
+    return { kind: 'replicasAgree', outcome: `In the end, every replica stores the ${value}`, mechanism }
+  }
+  if (lastArrivalWins)
+    return { kind: 'replicasDiffer', outcome: 'The replicas end with different values', mechanism: lastArrivalWins }
+  const hint = listHints(run, key).find(({ home }) => outdated.includes(home))
+  return {
+    kind: 'replicasDiffer',
+    outcome: `In the end, the ${value} is missing on ${outdated.length} of ${replicas.length} replicas`,
+    mechanism: hint
+      ? say`node ${nodeInSentence(hint.holder)} has not handed its hint over to replica ${nodeInSentence(hint.home)}`
+      : say`no later write or repair has updated ${replicasInSentence(outdated)}`,
+  }
 }

@@ -1,5 +1,6 @@
 // Lists the outcomes of a run's reads, writes and anti-entropy comparisons.
 
+import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { addToCount, ascendingBy, filterByKind } from '../../../engine/text/collections.ts'
@@ -8,9 +9,9 @@ import type { AntiEntropyMessage } from '../../../protocols/quorum/anti-entropy/
 import { isPutRequest, quorumRequestOf } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumCommand, QuorumGetResult, QuorumReplicaState } from '../../../protocols/quorum/messages.ts'
 import { classifyQuorumOperationResult } from '../../../protocols/quorum/result.ts'
-import { say } from '../../sentence.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
 import { describeWriteOf } from '../describeWrite.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumFinding } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumRequestFinding } from './finding.ts'
 import { describeReplicaObstacles, findObstacleToMessage } from './obstacles.ts'
 import { explainQuorumOperation } from './operationOutcomes.ts'
 
@@ -19,84 +20,72 @@ const MAX_EXPLAINED = 24
 
 const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth']
 
-const LABELS: Readonly<Record<string, string>> = {
-  neverReturns: 'No result',
-  writeFails: 'Write fails',
-  readFails: 'Read fails',
-  belowQuorum: 'No quorum',
-  sloppyWrite: 'Sloppy quorum',
-  writeSucceeds: 'Write succeeds',
-  staleRead: 'Stale read',
-  lostUpdate: 'Lost update',
-  newThenOld: 'Older value',
-  siblings: 'Siblings',
-}
+const findingsByRun = new WeakMap<FinishedQuorumRun, QuorumRequestFinding[]>()
 
-const findingsByRun = new WeakMap<FinishedQuorumRun, QuorumFinding[]>()
-
-export function listQuorumFindings(run: FinishedQuorumRun): readonly QuorumFinding[] {
+export function listQuorumFindings(run: FinishedQuorumRun): readonly QuorumRequestFinding[] {
   const findings =
-    findingsByRun.get(run) ?? [...explainOperations(run), ...explainComparisons(run)].sort(ascendingBy('step'))
+    findingsByRun.get(run) ?? [...explainOperations(run), ...explainAntiEntropyRounds(run)].sort(ascendingBy('step'))
   findingsByRun.set(run, findings)
   return findings
 }
 
 /** Returns the findings that the original run does not have. */
-export function listChangedQuorumFindings(run: FinishedQuorumRun): QuorumFinding[] {
+export function listChangedQuorumFindings(run: FinishedQuorumRun): QuorumRequestFinding[] {
   const old = run.original && listQuorumFindings(run.original)
   return listQuorumFindings(run).filter(({ signature }) => old?.every((other) => other.signature !== signature))
 }
 
-/** Returns an ID and a name for each request. Both stay the same if a later request is removed from the run. */
-export function nameQuorumRequests({ recording, builtIn, scenario }: FinishedQuorumRun) {
-  const counts = new Map<string, number>()
-  const hasOneRead = (builtIn ?? scenario).actions.filter((action) => action.do === 'get').length <= 1
-  let reads = 0
-  return new Map(
-    recording.operationRecords.map((record) => {
-      const request = quorumRequestOf(record.operation)
-      const write = request.do === 'put' && `the ${describeWriteOf(formatShortReplicaValue(request))}`
-      if (!write) reads++
-      const ordinal = ORDINALS[reads - 1]
-      const read = hasOneRead && reads === 1 ? 'the read' : ordinal ? `the ${ordinal} read` : `read ${reads}`
-      const group = `${record.operation.node} ${request.key} ${write}`
-      addToCount(counts, group)
-      return [record, { id: `${group} ${counts.get(group)}`, name: write || read }]
-    }),
-  )
+interface NamedQuorumRequest {
+  readonly record: OperationRecord
+  /** Such as "the second read" or "the write of v2". */
+  readonly subject: string
+  /** Identifies the request in the original run too, where the actions have other indexes. */
+  readonly id: string
 }
 
-function explainOperations(run: FinishedQuorumRun): QuorumFinding[] {
-  const { operationRecords: records, length } = run.recording
-  const names = nameQuorumRequests(run)
-  const hasSeveralReads = records.filter(({ operation }) => !isPutRequest(operation)).length > 1
-  const failures = records.filter(
-    ({ operation }) => !/fresh|stored/.test(`${classifyQuorumOperationResult(operation)}`),
-  )
-  return Array.from(new Set([...failures.slice(0, MAX_EXPLAINED), ...records.slice(-MAX_EXPLAINED)]), (record) => {
-    const { result } = record.operation
+export function nameQuorumRequests({ recording: { operationRecords } }: FinishedQuorumRun): NamedQuorumRequest[] {
+  const counts = new Map<string, number>()
+  const hasOneRead = operationRecords.filter(({ operation }) => !isPutRequest(operation)).length === 1
+  let reads = 0
+  return operationRecords.map((record) => {
     const request = quorumRequestOf(record.operation)
-    const { id = '', name = '' } = names.get(record) ?? {}
-    const subject = hasSeveralReads ? name.replace(/^the read$/, 'the first read') : name
-    const outcome = explainQuorumOperation(run, record, subject)
+    const write = request.do === 'put' && `the ${describeWriteOf(formatShortReplicaValue(request))}`
+    if (!write) reads++
+    const ordinal = ORDINALS[reads - 1]
+    const read = hasOneRead ? 'the read' : ordinal ? `the ${ordinal} read` : `read ${reads}`
+    const group = `${record.operation.node} ${request.key} ${write}`
+    addToCount(counts, group)
+    return { record, id: `${group} ${counts.get(group)}`, subject: write || read }
+  })
+}
+
+function explainOperations(run: FinishedQuorumRun): QuorumRequestFinding[] {
+  const requests = nameQuorumRequests(run)
+  const failures = requests.filter(
+    ({ record }) => !/fresh|stored/.test(`${classifyQuorumOperationResult(record.operation)}`),
+  )
+  const explained = new Set([...failures.slice(0, MAX_EXPLAINED), ...requests.slice(-MAX_EXPLAINED)])
+  return Array.from(explained, ({ record, id, subject }) => {
+    const request = quorumRequestOf(record.operation)
+    const finding = explainQuorumOperation(run, record, subject)
     const value = formatShortReplicaValue(
-      request.do === 'put' ? request : (result as QuorumGetResult | undefined)?.copy,
+      request.do === 'put' ? request : (record.operation.result as QuorumGetResult | undefined)?.copy,
     )
     return {
-      ...outcome,
-      label: LABELS[outcome.kind] ?? 'Read returns',
-      step: Math.min(record.returnedStep, length),
-      signature: `${id} ${outcome.isBad ? outcome.kind + sentenceToText(outcome.cause) : 'ok'} ${value}`,
+      ...finding,
+      step: Math.min(record.returnedStep, run.recording.length),
+      signature: `${id} ${finding.isBad ? finding.kind + sentenceToText(finding.cause) : 'ok'} ${value}`,
       verb: request.do,
-      id,
-      operation: record.operation.id,
+      invokedStep: record.invokedStep,
       subject,
       key: request.key,
     }
   })
 }
 
-function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
+export function explainAntiEntropyRounds(
+  run: FinishedQuorumRun,
+): (QuorumRequestFinding & { readonly result: string })[] {
   const { steps, messages, length } = run.recording
   const starts = steps.filter(({ input, after }) => after && (input as QuorumCommand | null)?.do === 'antiEntropy')
   return (filterByKind(starts, 'command') as Step<QuorumReplicaState>[])
@@ -119,16 +108,19 @@ function explainComparisons(run: FinishedQuorumRun): QuorumFinding[] {
       const subject = `anti-entropy between ${node} and ${(input as { with: string }).with}`
       return {
         kind: obstacle ? 'comparisonStops' : 'compared',
-        id: `${subject} ${number}`,
-        obstacles: [obstacle],
+        invokedStep: index,
+        result,
         subject,
         outcome: `${subject} ${result}`,
         cause: obstacle ? describeReplicaObstacles([obstacle]) : say`${difference}`,
+        mechanism:
+          obstacle &&
+          last &&
+          say`${nodeInSentence(last.to)} never received the ${(last.message as AntiEntropyMessage).kind === 'tree' ? 'hashes' : 'values'} that ${nodeInSentence(last.from)} sent`,
         isBad: obstacle !== undefined,
-        label: 'Anti-entropy',
         step: Math.min(all.at(-1)?.endStep ?? index, length),
         signature: `${number} ${result}`,
-        verb: 'compare',
+        verb: 'antiEntropy',
       }
     })
 }

@@ -1,18 +1,38 @@
 import type { Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import { quorumRequestOf } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumCommand, QuorumNodeState } from '../../../protocols/quorum/messages.ts'
-import { nodeInSentence, say } from '../../sentence.ts'
+import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
 import { clientAtSentenceStart, replicasInSentence } from '../phrases.ts'
-import { explainFinalReplicas } from './finalState.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, stateQuorumOutcome } from './finding.ts'
+import { explainReplicaRepair } from './finalState.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumFinding } from './finding.ts'
 import { listChangedQuorumFindings, listQuorumFindings } from './findings.ts'
 
 const MAX_FINDINGS = 3
 const MAX_FAULTS = 2
+
+const LABELS: Readonly<Record<string, string>> = {
+  neverReturns: 'No result',
+  writeFails: 'Write fails',
+  readFails: 'Read fails',
+  belowQuorum: 'No quorum',
+  sloppyWrite: 'Sloppy quorum',
+  writeSucceeds: 'Write succeeds',
+  staleRead: 'Stale read',
+  lostUpdate: 'Lost update',
+  newThenOld: 'Older value',
+  siblings: 'Siblings',
+  compared: 'Anti-entropy',
+  comparisonStops: 'Anti-entropy',
+  repaired: 'Replicas agree',
+}
+
+const stateFinding = ({ outcome, cause, isBad }: QuorumFinding): Sentence =>
+  say`${(isBad ? wrongValueInSentence : changedValueInSentence)(capitalize(outcome))}, because ${cause}.`
 
 export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
   const { recording, changes } = run
@@ -32,25 +52,15 @@ export function chooseQuorumKeySteps(run: FinishedQuorumRun): StoryStep[] {
     ...changes.slice(-MAX_FAULTS).map(({ step }) => step),
     ...recording.steps.slice(Math.max(0, stepOfFirstChange(run) - 1)),
   ]).flatMap(describeFault)
-  const state = explainFinalReplicas(run)
   return [
     ...introduceRun(run),
     ...faults.slice(0, MAX_FAULTS),
     ...describeRecoveries(run, faults.slice(0, MAX_FAULTS)),
-    ...distinctItems([...told, ...missedWrites.slice(-1)]).map((one) => ({
+    ...distinctItems([...told, ...missedWrites.slice(-1), ...explainReplicaRepair(run)]).map((one) => ({
       step: one.step,
-      label: one.label,
-      headline: stateQuorumOutcome(one),
+      label: LABELS[one.kind] ?? 'Read returns',
+      headline: stateFinding(one),
     })),
-    ...(state?.step
-      ? [
-          {
-            step: state.step,
-            label: 'Replicas agree',
-            headline: stateQuorumOutcome({ ...state, outcome: state.outcome.replace('in the end,', 'now') }),
-          },
-        ]
-      : []),
   ]
 }
 
@@ -94,31 +104,17 @@ function introduceRun({ scenario, recording }: FinishedQuorumRun): StoryStep[] {
 }
 
 function describeFault({ index: step, kind, node, input, after }: Step<QuorumNodeState>): StoryStep[] {
+  const at = (label: string, headline: Sentence) => [{ step, label, headline }]
   if (kind === 'partition')
-    return [
-      {
-        step,
-        label: 'Partition',
-        headline: say`The network is partitioned, so a client can reach only the replicas on its own side.`,
-      },
-    ]
+    return at('Partition', say`The network is partitioned, so a client can reach only the replicas on its own side.`)
   if (node === null) return []
   const name = nodeInSentence(node)
   if (kind === 'crash')
-    return [
-      {
-        step,
-        label: `${node} crashes`,
-        headline: say`Node ${name} crashes, so it sends nothing and loses every message until it recovers.`,
-      },
-    ]
+    return at(
+      `${node} crashes`,
+      say`Node ${name} crashes, so it sends nothing and loses every message until it recovers.`,
+    )
   if (kind === 'command' && after && (input as QuorumCommand).do === 'wipe')
-    return [
-      {
-        step,
-        label: 'Disk lost',
-        headline: say`Replica ${name} loses its disk, so it forgets even the writes that it has acknowledged.`,
-      },
-    ]
+    return at('Disk lost', say`Replica ${name} loses its disk, so it forgets even the writes that it has acknowledged.`)
   return []
 }

@@ -2,6 +2,7 @@
 
 import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
+import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, isNotUndefined } from '../../../engine/text/collections.ts'
@@ -18,7 +19,14 @@ import {
 } from '../../../protocols/quorum/versions.ts'
 import { joinSentences, say } from '../../sentence.ts'
 import { nameWritesOfRead, replicasInSentence } from '../phrases.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type ReplicaObstacle } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue } from './finding.ts'
+
+/** A clause about one node. Nodes with the same words before and after them share a clause. */
+interface ReplicaObstacle {
+  readonly before?: string
+  readonly node: Address
+  readonly after?: string
+}
 
 const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
   write: 'write to',
@@ -36,6 +44,16 @@ const MESSAGE_NOUNS: Readonly<Record<string, string>> = {
 }
 
 export const quorumMessageOf = ({ message }: MessageRecord): QuorumMessage => message as QuorumMessage
+
+/** Whether the client has sent a request again after the step in which it started the operation. */
+export const hasClientRetried = (
+  { recording }: FinishedQuorumRun,
+  { operation, invokedStep }: OperationRecord,
+): boolean =>
+  recording.messages.some((sent) => {
+    const { kind, operation: id } = quorumMessageOf(sent)
+    return id === operation.id && sent.sentStep > invokedStep && (kind === 'read' || kind === 'request')
+  })
 
 const replicaValueInState = (state: QuorumNodeState | undefined, key: string): ReplicaValue | undefined =>
   state?.role === 'replica' ? state.copies[key] : undefined
@@ -88,15 +106,12 @@ export function findObstacleToMessage(
   const noun =
     MESSAGE_NOUNS[message.kind] ?? `${message.kind === 'repair' ? nameWritesOfRead(scenario.config) : 'message'} to`
   const node = noun.endsWith('from') ? from : to
-  if (endStep > step)
-    return { before: `the ${noun} `, node, after: ' was still in flight', fault: 'delay', message: record }
-  if (lost === 'receiverDown') return { node: to, after: ' was down', fault: 'crash', message: record }
-  if (lost === 'partition')
-    return { before: `the partition blocked the ${noun} `, node, fault: 'partition', message: record }
-  if (lost) return { before: `the ${noun} `, node, after: ' was lost', fault: 'drop', message: record }
+  if (endStep > step) return { before: `the ${noun} `, node, after: ' was still in flight' }
+  if (lost === 'receiverDown') return { node: to, after: ' was down' }
+  if (lost === 'partition') return { before: `the partition blocked the ${noun} `, node }
+  if (lost) return { before: `the ${noun} `, node, after: ' was lost' }
   const { before, after } = recording.step(endStep) as Step<QuorumReplicaState>
-  if (before && after && after.refusing < before.refusing)
-    return { node: to, after: ' refused the write', fault: 'refuse', message: record }
+  if (before && after && after.refusing < before.refusing) return { node: to, after: ' refused the write' }
   const isTermOver = message.kind === 'forward' && message.term < (before?.orders[message.key]?.term ?? 0)
   return isTermOver ? { node: to, after: ' rejected the write of an old leader' } : undefined
 }
@@ -118,7 +133,7 @@ export function findObstacleToVersion(
       index <= step && (kind === 'command' ? !now && hasVersionOrNewer(old, version) : includes(old) && !includes(now))
     )
   })
-  if (loss?.kind === 'command') return { node, after: ' lost the disk', fault: 'wipe' }
+  if (loss?.kind === 'command') return { node, after: ' lost the disk' }
   if (loss)
     return {
       node,
@@ -131,20 +146,13 @@ export function findObstacleToVersion(
   const obstacle = carriers.map((record) => findObstacleToMessage(run, record, step)).findLast(Boolean)
   if (obstacle?.after === ' was down') return { ...obstacle, after: ' was down during the write' }
   if (obstacle) return obstacle
-  const confirmation = carriers.find(({ message }) => fieldsOf<QuorumMessage>(message).kind === 'handedOff')
-  if (confirmation) return { node, after: ` deleted its hint after the handoff to ${confirmation.from}` }
-  if (carriers.length > 0) return { node, after: ' did not apply the write' }
+  if (carriers.length > 0) return { node, after: ' did not keep the write' }
   if (version.term === undefined) return { before: 'the write was not sent to ', node }
   const replicas = createReplicaPlacement(scenario.config)(key)
   const leader = replicas[(version.term - 1) % replicas.length] as Address
   if (recording.statusAt(leader, step) === 'up') return { before: 'the write had not been forwarded to ', node }
-  return { before: 'the old leader ', node: leader, after: ' crashed before it forwarded the write', fault: 'crash' }
+  return { before: 'the old leader ', node: leader, after: ' crashed before it forwarded the write' }
 }
-
-export const toObstacleCause = (obstacles: readonly (ReplicaObstacle | undefined)[]) => ({
-  cause: describeReplicaObstacles(obstacles),
-  obstacles,
-})
 
 /** Joins obstacles as "N3 refused the write and N4 and N5 were down". Only the first obstacle of a node counts. */
 export function describeReplicaObstacles(obstacles: readonly (ReplicaObstacle | undefined)[]): Sentence {
@@ -155,7 +163,7 @@ export function describeReplicaObstacles(obstacles: readonly (ReplicaObstacle | 
     Array.from(groupItemsBy(firstOfEachNode, ({ before, after }) => `${before} ${after}`).values(), (group) => {
       const { before = '', after = '' } = group[0] as ReplicaObstacle
       const isPlural = group.length > 1
-      const verb = isPlural && before === '' ? after.replace(/^ was/, ' were').replace(/^ is/, ' are') : after
+      const verb = isPlural && before === '' ? after.replace(/^ was/, ' were') : after
       return say`${before}${replicasInSentence(group.map(({ node }) => node))}${verb.replace(/the disk$/, isPlural ? 'their disks' : 'its disk')}`
     }),
   )

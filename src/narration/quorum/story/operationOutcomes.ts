@@ -1,8 +1,8 @@
 // Explains the result of one read or write.
 
 import type { OperationRecord } from '../../../engine/record/recording.ts'
-import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { withoutItems } from '../../../engine/text/collections.ts'
+import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { distinctItems, withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import {
   didOperationSucceed,
@@ -24,21 +24,22 @@ import {
   isSamePut,
   type WriteVersion,
 } from '../../../protocols/quorum/versions.ts'
-import { countVotes, formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
-import { say } from '../../sentence.ts'
-import { createBadFinding, createFinding } from '../../story/storyParts.ts'
+import { countVotes, formsQuorum, sendersOfReplies, totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
+import { joinSentences, say } from '../../sentence.ts'
+import { formatOutcomeTime } from '../../story/outcome.ts'
 import { describeWriteOf } from '../describeWrite.ts'
 import { clientInSentence, nameWritesOfRead, replicasInSentence } from '../phrases.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type OperationFinding } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumFinding } from './finding.ts'
 import {
   describeReplicaObstacles,
   findLastReplicaRepair,
   findObstacleToMessage,
   findObstacleToVersion,
+  hasClientRetried,
   quorumMessageOf,
-  toObstacleCause,
 } from './obstacles.ts'
 
+const createFinding = (kind: string, outcome: string, cause: Sentence): QuorumFinding => ({ kind, outcome, cause })
 const resultOf = ({ operation }: OperationRecord) => operation.result as Partial<QuorumPutResult & QuorumGetResult>
 const formatWrittenValue = ({ operation }: OperationRecord): string =>
   formatShortReplicaValue(operation.description as QuorumPutRequest)
@@ -48,7 +49,7 @@ export function explainQuorumOperation(
   run: FinishedQuorumRun,
   record: OperationRecord,
   subject: string,
-): OperationFinding {
+): QuorumFinding {
   const { operation, invokedStep, returnedStep } = record
   const { scheme, unreachable, ackAfter, timeout_ms, sloppy } = run.scenario.config
   if (operation.result === undefined) {
@@ -56,9 +57,10 @@ export function explainQuorumOperation(
     const hasCrashed = steps.some(
       ({ node, statusAfter, index }) => node === operation.node && statusAfter === 'crashed' && index > invokedStep,
     )
-    const cause = hasCrashed ? say`${clientInSentence(operation.node)} crashed while waiting` : say`the run ends first`
-    const obstacles = hasCrashed ? [{ node: operation.node, fault: 'crash' }] : []
-    return { ...createBadFinding('neverReturns', `${subject} never returns`, cause), obstacles }
+    const neverReturns = { kind: 'neverReturns', outcome: `${subject} never returns`, isBad: true }
+    return hasCrashed
+      ? { ...neverReturns, cause: say`${clientInSentence(operation.node)} crashed while waiting`, mechanism: [] }
+      : { ...neverReturns, cause: say`the run ends first` }
   }
   const request = quorumRequestOf(operation)
   const { status, acks, answers = [], copy } = resultOf(record)
@@ -78,11 +80,10 @@ export function explainQuorumOperation(
     return hasQuorum ? !/read|answer/.test(kind) : !repliers.some((name) => name === sent.to || name === sent.from)
   })
   const replies = messages.filter((sent) => quorumMessageOf(sent).kind === 'reply')
-  const { cause: reasons, obstacles } = toObstacleCause(
-    (replies.length > 0 ? replies : messages)
-      .filter(({ lost, endStep }) => status !== 'failed' || (!lost && endStep < returnedStep))
-      .map((sent) => findObstacleToMessage(run, sent, returnedStep)),
-  )
+  const obstacles = (replies.length > 0 ? replies : messages)
+    .filter(({ lost, endStep }) => status !== 'failed' || (!lost && endStep < returnedStep))
+    .flatMap((sent) => findObstacleToMessage(run, sent, returnedStep) ?? [])
+  const reasons = describeReplicaObstacles(obstacles)
 
   if (status !== 'ok') {
     const progressNote = isLeaderBased
@@ -95,21 +96,44 @@ export function explainQuorumOperation(
       !isLeaderBased &&
       !hasQuorum &&
       run.end.addresses.filter((name) => run.end.state(name)?.role === 'replica').length === request.replicas.length
-    const failure = createBadFinding(
-      acks ? 'writeFails' : 'readFails',
-      `${subject} ${status === 'failed' ? 'fails' : `times out${progressNote}`}`,
-      reasons.length === 0
-        ? say`the ${isLeaderBased ? 'leader did' : 'replicas did'} not reply within ${timeout_ms} ms`
-        : status === 'failed' && acks && !isLeaderBased
-          ? say`it needs ${size}, and ${reasons}`
-          : say`${reasons}${lacksFallback ? ', and no spare node exists for the sloppy quorum' : ''}`,
+    const client = clientInSentence(operation.node)
+    const isStuckInFailover =
+      !acks && replies.length === 0 && messages.some((sent) => quorumMessageOf(sent).kind === 'collect')
+    const refusals = messages.filter((sent) => quorumMessageOf(sent).kind === 'refused')
+    const refusing = distinctItems(refusals.map(({ from }) => String(from)))
+    const asked = messages.flatMap(({ from, to }) => (from === operation.node ? String(to) : []))
+    const silent = replicasInSentence(
+      withoutItems(distinctItems([...request.replicas, ...asked]), [...repliers, ...refusing]),
     )
-    return { ...failure, obstacles }
+    const refusal = refusing.length > 0 ? say`${replicasInSentence(refusing)} refused the write` : []
+    const timeout = say`${client} got no ${acks ? 'acknowledgment' : 'response'} from ${silent} in time`
+    return {
+      kind: acks ? 'writeFails' : 'readFails',
+      outcome: `${subject} ${status === 'failed' ? 'fails' : `times out${progressNote}`}`,
+      isBad: true,
+      cause:
+        reasons.length === 0
+          ? say`the ${isLeaderBased ? 'leader did' : 'replicas did'} not reply within ${timeout_ms} ms`
+          : status === 'failed' && acks && !isLeaderBased
+            ? say`it needs ${size}, and ${reasons}`
+            : reasons,
+      mechanism: isLeaderBased
+        ? isStuckInFailover
+          ? say`no new leader heard from enough replicas to complete its failover in time`
+          : say`${client} got ${status === 'failed' ? 'a refusal from the leader' : 'no reply from a leader in time'}`
+        : hasQuorum
+          ? say`too few replicas acknowledged the value that ${client} had read`
+          : status === 'failed'
+            ? say`${client} needs ${size}, but ${refusal}`
+            : lacksFallback
+              ? say`no spare node exists for the sloppy quorum`
+              : joinSentences([refusal, timeout].filter(({ length }) => length > 0)),
+    }
   }
   const isBelowQuorum = !hasQuorum && unreachable === 'answerLocal'
   const belowQuorum = say`the store favors availability and accepts ${progress}`
   if (!acks) {
-    const hasRetried = hasQuorum && (operation.returned_us ?? 0) - operation.invoked_us >= timeout_ms * 1000
+    const hasRetried = hasQuorum && hasClientRetried(run, record)
     const read = explainSuccessfulRead(
       run,
       record,
@@ -132,11 +156,11 @@ export function explainQuorumOperation(
   return createFinding('writeSucceeds', outcome, cause)
 }
 
-function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, outcome: string): OperationFinding {
+function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, outcome: string): QuorumFinding {
   const { recording, scenario } = run
   const { operation, invokedStep, returnedStep } = record
   const { scheme } = scenario.config
-  const { key, replicas } = quorumRequestOf(operation)
+  const { key, replicas, need } = quorumRequestOf(operation)
   const { answers = [], copy } = resultOf(record)
   const { fresh, newest } = (operation.judgement as QuorumOperationVerdict).get ?? {}
   const onKey = recording.operationRecords.filter((other) => quorumRequestOf(other.operation).key === key)
@@ -148,6 +172,33 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   const readQuorum = replicasInSentence(responders.toSorted())
   const first = replicasInSentence(responders.slice(0, 1))
 
+  const client = clientInSentence(operation.node)
+  const exceedsN = (put: OperationRecord) =>
+    quorumRequestOf(put.operation).need + need > totalReplicaVotes(scenario.config)
+
+  /** Says how the replicas of this read relate to those that acknowledged a write which it has missed. */
+  const describeMissedWrite = (version: WriteVersion): Sentence => {
+    const put = findPut(version)
+    const value = put ? `the value ${formatWrittenValue(put)}` : 'the newer value'
+    const acks = (put && resultOf(put).acks) ?? []
+    if (scheme === 'leader')
+      return acks.length === 1 && acks[0] !== responders[0]
+        ? say`${replicasInSentence(acks)} acknowledged the write without waiting for a follower, and the leader ${first} did not have it`
+        : say`the read was served by the leader ${first}, which did not have ${value}`
+    const lacking = say`${client} used only ${readQuorum}, which did not have ${value}`
+    if (!put || scheme === 'everyone') return lacking
+    if (put.returnedStep > invokedStep || !didOperationSucceed(put.operation))
+      return say`the write had not succeeded, and ${lacking}`
+    const shared = responders.filter((name) => acks.includes(name)).toSorted()
+    if (shared.length > 0)
+      return say`the quorums overlap only in ${replicasInSentence(shared)}, which no longer had ${value}`
+    if (!formsQuorum(acks, quorumRequestOf(put.operation)) || !formsQuorum(responders, quorumRequestOf(operation)))
+      return scenario.config.unreachable === 'answerLocal'
+        ? say`the store favors availability and responds without a quorum, using only ${readQuorum}`
+        : lacking
+    const writeQuorum = say`${withoutItems(acks, replicas).length > 0 ? 'sloppy ' : ''}write quorum${acks.length > 2 && !exceedsN(put) ? '' : say` (${replicasInSentence(acks.toSorted())})`}`
+    return say`the read quorum (${readQuorum}) does not overlap the ${writeQuorum}${exceedsN(put) ? '' : ', which W + R ≤ N allows'}`
+  }
   const explainMiss = (version: WriteVersion) => {
     const isFirstTaken = answers.some((answer) => answer.copy && isSamePut(answer.copy.version, version))
     if (isFirstTaken) return { cause: say`it takes the first response, from ${first}, without comparing versions` }
@@ -161,7 +212,7 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     // Avoids "only N3, and N3 refused the write".
     const isSameSubject = sentenceToText(reason.slice(0, -1)) === sentenceToText(readQuorum)
     const cause = say`it uses only ${scheme === 'leader' ? 'the leader ' : ''}${readQuorum}, ${isSameSubject ? say`which${reason.slice(-1)}` : say`and ${reason}`}`
-    return { cause, obstacles }
+    return { cause, mechanism: describeMissedWrite(version) }
   }
 
   const missed = fresh ? undefined : findPut(newest)
@@ -176,12 +227,9 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
       (put) => put && versionWrittenByPut(put.operation).timestamp_us !== put.operation.invoked_us,
     )
     const cause = say`last write wins trusts the timestamps, and ${skewed ? say`the clock of ${clientInSentence(skewed.operation.node)} is ${newest.timestamp_us < missed.operation.invoked_us ? 'behind' : 'wrong'}` : 'they are equal'}`
-    return {
-      ...stale,
-      kind: 'lostUpdate',
-      cause,
-      obstacles: [skewed && { node: skewed.operation.node, fault: 'clockSkew' }],
-    }
+    const isTie = newest.timestamp_us === copy?.version.timestamp_us
+    const mechanism = say`last write wins keeps the older write, which has ${isTie ? 'the same' : 'the later'} timestamp${skewed ? ' due to clock skew' : ''}`
+    return { ...stale, kind: 'lostUpdate', cause, mechanism }
   }
   const earlier = onKey.findLast((other) => other.returnedStep < invokedStep && resultOf(other).copy)
   const seen = earlier && resultOf(earlier).copy
@@ -191,16 +239,14 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   }
   if (!copy || !source) {
     const version = copy ? undefined : puts.map((put) => versionWrittenByPut(put.operation)).at(-1)
-    if (!version)
-      return createFinding(
-        'nothingWritten',
-        outcome,
-        say`no write of key ${truncateQuorumLabel(key)} had succeeded before it began`,
-      )
+    const noWrite = say`no write of key ${truncateQuorumLabel(key)} had succeeded before it began`
+    if (!version) return createFinding('nothingWritten', outcome, noWrite)
     // A leader gives a write its version, which the client of an unfinished write does not know.
     const miss =
       scheme === 'leader' ? { cause: say`the leader ${readQuorum} had no value when asked` } : explainMiss(version)
-    return { kind: 'unconfirmedWriteMissed', outcome, ...miss }
+    const mechanism = say`no write had succeeded when the read began, and ${readQuorum} had no value`
+    const isEmpty = answers.every((answer) => !answer.copy)
+    return { kind: 'unconfirmedWriteMissed', outcome, ...miss, ...(isEmpty && { mechanism }) }
   }
   if (copy.siblings) {
     const cause = say`${copy.siblings.length > 1 ? 'no writer had read the others’ values' : 'neither writer had read the other’s value'}, so the vector clocks keep them as siblings`
@@ -223,7 +269,18 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     return createFinding('unconfirmedValue', hasFailed ? `${outcome} anyway` : outcome, cause)
   }
   const overlap = holders.filter((name) => resultOf(source).acks?.includes(name))
-  const rival = puts.findLast((put) => put !== source && put.operation.node !== source.operation.node)
+  const isBeforeSource = ({ returnedStep: step }: OperationRecord) => step < source.invokedStep
+  // A write that follows a read of the earlier value is an ordinary update, and not a conflict.
+  const wasReadByWriter = (put: OperationRecord) =>
+    onKey.some(
+      (read) =>
+        read.operation.node === source.operation.node &&
+        isBeforeSource(read) &&
+        hasVersionOrNewer(resultOf(read).copy, versionWrittenByPut(put.operation)),
+    )
+  const other = puts.findLast(({ operation: { node } }) => node !== source.operation.node)
+  const isSettled = other && isBeforeSource(other) && (wasReadByWriter(other) || !didOperationSucceed(other.operation))
+  const rival = isSettled ? undefined : other
   const rivalVersion = rival && versionWrittenByPut(rival.operation)
   const unfinished = puts.findLast((put) => put.invokedStep > source.invokedStep && put.returnedStep > invokedStep)
   let cause =
@@ -237,11 +294,29 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
   } else if (scheme === 'everyone') cause = say`it takes the first response, and ${first} applied that write last`
   else if (rival && rivalVersion && !copy.version.clock && compareVersions(copy.version, rivalVersion) > 0) {
     const isTie = copy.version.timestamp_us === rivalVersion.timestamp_us
-    cause = say`${isTie ? `the timestamps are equal, and ${copy.version.writer}’s write wins the tie by client name` : `the ${describeWriteOf(formatWrittenValue(rival))} has an earlier timestamp, so the replicas discard it`} (last write wins)`
-    return createFinding('lastWriteWins', outcome, cause)
-  } else if (overlap.length > 0)
+    const gap_us = source.operation.invoked_us - rival.operation.invoked_us
+    const skew_us = gap_us - (copy.version.timestamp_us - rivalVersion.timestamp_us)
+    if (skew_us > 0 && !isTie) {
+      const gap = `${copy.version.writer} wrote ${formatOutcomeTime(gap_us)} after ${rivalVersion.writer}`
+      cause = say`client ${gap}, which outweighs the clock skew of ${formatOutcomeTime(skew_us)} (last write wins)`
+      return createFinding('lastWriteWins', outcome, cause)
+    }
+    const reason = isTie
+      ? `the timestamps are equal, and ${copy.version.writer}’s write wins the tie by client name`
+      : isBeforeSource(rival)
+        ? `that value has a later timestamp and has replaced the value ${formatWrittenValue(rival)}`
+        : `the ${describeWriteOf(formatWrittenValue(rival))} has an earlier timestamp, so the replicas discard it`
+    return createFinding('lastWriteWins', outcome, say`${reason} (last write wins)`)
+  } else if (overlap.length > 0) {
+    const isGuaranteed = exceedsN(source) && !scenario.config.sloppy && scenario.config.unreachable !== 'answerLocal'
     cause = responders.some((name) => resultOf(source).acks?.includes(name) && !overlap.includes(name))
       ? say`both quorums include ${replicasInSentence(overlap)}, which kept the value`
-      : say`its read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}`
-  return { ...createFinding('freshRead', outcome, cause), isDuringWrite: unfinished && !rival }
+      : say`the read quorum (${readQuorum}) overlaps the write quorum in ${replicasInSentence(overlap)}${isGuaranteed ? ', as W + R > N guarantees' : ''}`
+  }
+  const isLatest = scheme !== 'everyone' && source === puts.at(-1)
+  return createFinding(
+    'freshRead',
+    isLatest ? outcome.replace('returns ', 'returns the latest value ') : outcome,
+    cause,
+  )
 }

@@ -1,53 +1,186 @@
-import type { OperationRecord } from '../../../engine/record/recording.ts'
+// Lists the values of a quorum run, the most important first.
+
+import { max, min } from 'd3-array'
+import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { didOperationSucceed, isPutRequest } from '../../../protocols/quorum/invariants/checkOperation.ts'
-import type { QuorumGetResult } from '../../../protocols/quorum/messages.ts'
-import type { OutcomePart } from '../../story/labStory.ts'
-import { replicasInSentence } from '../phrases.ts'
-import { explainFinalReplicas, inspectFinalReplicas } from './finalState.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, isStaleQuorumRead } from './finding.ts'
-import { listQuorumFindings, nameQuorumRequests } from './findings.ts'
+import { FAULT_ACTIONS } from '../../causes/faultActions.ts'
+import { joinSentences, say } from '../../sentence.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
+import { countReading, findOutcomeValue } from '../../story/outcome.ts'
+import { inspectLatestKey, measureReplicasOfKeys } from './finalState.ts'
+import type { FinishedQuorumRun, QuorumValue } from './finding.ts'
+import { measureQuorumRequests, QUORUM_REQUEST_TERMS, type QuorumRequestValue } from './requestValues.ts'
 import { listQuorumRisks } from './risks.ts'
 
-/** A smaller difference in the duration of a request is noise. */
-const DURATION_STEP_MS = 50
+const NO_REQUESTS: ValueExplanation = {
+  kind: 'noRequests',
+  outcome: 'The replicas store nothing yet',
+  mechanism: ['no client has sent a read or a write'],
+}
 
-export function describeQuorumOutcome(run: FinishedQuorumRun): OutcomePart[] {
-  const { scheme, w, votes } = run.scenario.config
-  const quorum = formatCount(w, votes ? 'vote' : 'replica')
-  const requests = [...nameQuorumRequests(run)]
-  const { outdated = [], newest } = inspectFinalReplicas(run) ?? {}
-  const state = explainFinalReplicas(run)
-  const lacking =
-    outdated.length > 0 && state?.kind !== 'writeLost' ? sentenceToText(replicasInSentence(outdated)) : undefined
-  const replicas =
-    state?.kind === 'writeLost'
-      ? state.outcome
-      : lacking
-        ? `the value ${formatShortReplicaValue(newest)} ends up missing on ${lacking}`
-        : `every replica stores ${newest ? `the value ${formatShortReplicaValue(newest)}` : 'nothing'} in the end`
+export function measureQuorumOutcome(run: FinishedQuorumRun, invariants: readonly QuorumValue[]): QuorumValue[] {
+  const requests = measureQuorumRequests(run, !findOutcomeValue(invariants, 'invariant:Linearizable')?.isBad)
+  const last = requests.findLast(({ verb }) => verb !== 'put') ?? requests.at(-1)
+  const good = [...new Set([...(last ? [last] : []), ...requests])].filter(
+    (one) => !one.isBad && !isRequestOfUser(run, one),
+  )
+  const hasStaleRead = requests.some(({ isStale }) => isStale)
+  const keys = measureReplicasOfKeys(run)
+  const bad = requests.filter(({ isBad }) => isBad)
+  const risks = listQuorumRisks(run).map((risk) =>
+    // A stale read says more than the warning that a read can be stale.
+    hasStaleRead && risk.id === 'guarantee' ? { ...risk, explain: undefined } : contrastWithRequests(risk, requests),
+  )
   return [
-    ...requests.map(([record, { id, name }]) => ({ id, ...describeResult(record, name) })),
-    ...listQuorumRisks(run).map(({ kind, outcome, otherwise }) => ({ id: kind, says: outcome, otherwise })),
-    ...requests.flatMap(([{ operation }, { id, name }]) => {
-      const steps = Math.round(((operation.returned_us ?? 0) - operation.invoked_us) / 1000 / DURATION_STEP_MS)
-      const value = steps === 0 ? `under ${DURATION_STEP_MS / 2} ms` : `about ${steps * DURATION_STEP_MS} ms`
-      return didOperationSucceed(operation) ? { id: `${id} duration`, says: `${name} takes ${value}`, value } : []
-    }),
-    { id: 'replicas', says: replicas, value: lacking },
-    ...(scheme === 'quorum' ? [{ id: 'durability', says: `a write must reach ${quorum}`, value: quorum }] : []),
-    ...listQuorumFindings(run).flatMap(({ verb, id, outcome }) =>
-      verb === 'compare' ? { id, says: outcome, value: /sends (.*)/.exec(outcome)?.[1] } : [],
-    ),
+    ...new Set([
+      countFailedRequests(run, requests),
+      ...bad,
+      // The result of the user's write must come before the replicas that it has written.
+      ...requests.filter((one) => isRequestOfUser(run, one)),
+      countUnsentRequests(run),
+      ...[...keys, ...risks].filter(({ isBad }) => isBad),
+      // A read that has become fresh must not hide another read that is stale.
+      ...good.map((one) => (hasStaleRead && one.verb === 'get' ? { ...one, explain: undefined } : one)),
+      ...requests.flatMap(({ duration }) => duration ?? []),
+      ...risks,
+      ...keys,
+      countStaleReads(run, requests),
+      countLiveReplicas(run, keys),
+      ...invariants.map((invariant) => contrastWithRequests(explainInvariant(invariant, requests), requests)),
+    ]),
   ]
 }
 
-function describeResult({ operation }: OperationRecord, name: string): Omit<OutcomePart, 'id'> {
-  const result = operation.result as QuorumGetResult | undefined
-  const otherwise = `${name} does not take place`
-  if (result?.status !== 'ok') return { says: `${name} ${result ? 'fails' : 'never returns'}`, otherwise }
-  if (isPutRequest(operation)) return { says: `${name} succeeds`, otherwise }
-  const value = formatShortReplicaValue(result.copy)
-  return { says: `${name} returns ${isStaleQuorumRead(operation) ? 'the stale value ' : ''}${value}`, value, otherwise }
+/** A risk would read as a real failure, so its sentence first says that the run's requests went well. */
+function contrastWithRequests(risk: QuorumValue, requests: readonly QuorumRequestValue[]): QuorumValue {
+  const { explain } = risk
+  if (!explain || risk.id === 'overlap' || requests.length === 0 || requests.some(({ isBad }) => isBad)) return risk
+  const isAboutStaleness = !risk.id.startsWith('spare') && requests.some(({ verb }) => verb === 'get')
+  const start = isAboutStaleness ? 'No read was stale' : 'No request failed'
+  return {
+    ...risk,
+    explain(causes) {
+      const { outcome, ...explanation } = explain(causes)
+      const conjunction = risk.isBad || explanation.kind === 'noSpare' ? 'but' : 'and'
+      return {
+        ...explanation,
+        outcome: `${start}, ${conjunction} ${outcome.replace(/^./, (letter) => letter.toLowerCase())}`,
+      }
+    },
+  }
+}
+
+const isRequestOfUser = ({ changes }: FinishedQuorumRun, { request }: QuorumValue): boolean =>
+  changes.some(({ step }) => step.action === request)
+
+/** Returns a phrase such as "2 writes and 1 read". */
+const countByVerb = (verbs: readonly string[]): string =>
+  sentenceToText(
+    joinSentences(
+      Array.from(groupItemsBy(verbs, String), ([verb, group]) => [
+        formatCount(group.length, QUORUM_REQUEST_TERMS[verb]?.noun ?? verb),
+      ]),
+    ),
+  )
+
+/** Explains several requests with the first of them. */
+function explainByExample(first: QuorumRequestValue, outcome: string, quorum?: string): ValueExplanation {
+  const { mechanism, ...example } = first.explain([])
+  return {
+    ...example,
+    outcome,
+    mechanism: mechanism && say`in ${first.subject}${quorum ? ` (${quorum})` : ''}, ${mechanism}`,
+  }
+}
+
+function countFailedRequests(run: FinishedQuorumRun, requests: readonly QuorumRequestValue[]): QuorumValue {
+  const failed = requests.filter(({ hasFailed }) => hasFailed)
+  const [first] = failed
+  const steps = failed.map(({ step }) => step)
+  // After a further fault, a request may fail for another reason.
+  const areAlike = () =>
+    steps.every(Number.isFinite) &&
+    run.recording.steps
+      .slice(min(steps), max(steps))
+      .every(({ action = -1 }) => !FAULT_ACTIONS.has(run.scenario.actions[action]?.do ?? ''))
+  const ofUser = failed.findLast((one) => isRequestOfUser(run, one))
+  return {
+    id: 'failedRequests',
+    label: 'Failed requests',
+    reading: countReading(failed.length),
+    isBad: failed.length > 0,
+    request: ofUser?.request,
+    ...(requests.length === 0 && { explain: () => NO_REQUESTS }),
+    // A single failure, and the user's own request, are told by their own values.
+    ...(first &&
+      failed.length > 1 &&
+      areAlike() &&
+      !ofUser && {
+        explain: () => explainByExample(first, `${countByVerb(failed.map(({ verb }) => verb))} fail`, first.quorum),
+      }),
+  }
+}
+
+/** A node that is down ignores the requests of the script. */
+function countUnsentRequests({ recording, scenario }: FinishedQuorumRun): QuorumValue {
+  const started = new Set(recording.steps.map(({ action }) => action))
+  const verbs = scenario.actions.flatMap(({ do: verb, omitted }, index) =>
+    verb in QUORUM_REQUEST_TERMS && !omitted && !started.has(index) ? verb : [],
+  )
+  const outcome = `${countByVerb(verbs)} never ${verbs.length === 1 ? 'starts' : 'start'}`
+  return {
+    id: 'unsentRequests',
+    label: 'Requests never started',
+    reading: countReading(verbs.length),
+    isBad: verbs.length > 0,
+    isDetail: true,
+    ...(verbs.length > 0 && { explain: () => ({ kind: 'requestsSkipped', outcome }) }),
+  }
+}
+
+function countStaleReads({ changes }: FinishedQuorumRun, requests: readonly QuorumRequestValue[]): QuorumValue {
+  const reads = requests.filter(({ verb, hasFailed }) => verb === 'get' && !hasFailed)
+  const stale = reads.filter(({ isStale }) => isStale)
+  const [first] = stale
+  const count = `${stale.length} of ${formatCount(reads.length, 'read')}`
+  return {
+    id: 'staleReads',
+    label: 'Stale reads',
+    reading: countReading(stale.length),
+    isBad: stale.length > 0,
+    request: stale.at(-1)?.request,
+    // A user's action may have altered another read than the first, so the reads are then told one by one.
+    ...(first &&
+      changes.length === 0 && {
+        explain: () => explainByExample(first, `${count} ${stale.length === 1 ? 'is' : 'are'} stale`),
+      }),
+  }
+}
+
+function countLiveReplicas(run: FinishedQuorumRun, keys: readonly QuorumValue[]): QuorumValue {
+  const { key, replicas, outdated, newest } = inspectLatestKey(run)
+  const holders = newest ? replicas.filter((name) => !outdated.includes(name) && isNodeUp(run.end, name)) : []
+  return {
+    id: 'liveReplicas',
+    label: 'Live, up-to-date replicas',
+    reading: countReading(holders.length, replicas.length),
+    request: findOutcomeValue(keys, `replicas:${key}`)?.request,
+    evidence: holders.length < replicas.length ? holders : [],
+  }
+}
+
+/** The results of the requests and the risks say more than the other invariants, so those are never the conclusion. */
+function explainInvariant(invariant: QuorumValue, requests: readonly QuorumRequestValue[]): QuorumValue {
+  const { id, isBad } = invariant
+  const isToldByRead = id === 'invariant:Linearizable' && requests.some((one) => one.isBad && !one.hasFailed)
+  if (!isBad || isToldByRead || id === 'invariant:SetsOverlap' || id === 'invariant:FreshReads')
+    return { ...invariant, explain: undefined }
+  if (id === 'invariant:EveryPutOnWReplicas')
+    return {
+      ...invariant,
+      explain: () => ({ kind: 'tooFewReplicas', outcome: 'Fewer than W replicas kept an acknowledged write' }),
+    }
+  return invariant
 }

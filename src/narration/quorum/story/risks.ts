@@ -1,45 +1,58 @@
 // Finds what can go wrong after a run, although none of its requests may have shown it.
 
+import { greatest } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { ascendingBy, isNotUndefined, withoutItem, withoutItems } from '../../../engine/text/collections.ts'
-import { fieldsOf } from '../../../engine/text/fields.ts'
+import { ascendingBy, withoutItem, withoutItems } from '../../../engine/text/collections.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumActionInput, QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { isPutRequest, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
-import type { QuorumMessage } from '../../../protocols/quorum/messages.ts'
 import { type QuorumPutRequest, valueStoredOnReplica } from '../../../protocols/quorum/messages.ts'
 import { hasVersionOrNewer, mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
 import { countVotes, totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { say } from '../../sentence.ts'
 import type { SuggestedChange } from '../../story/labStory.ts'
-import { createBadFinding } from '../../story/storyParts.ts'
+import { countReading, textReading } from '../../story/outcome.ts'
 import { clientInSentence, replicasInSentence } from '../phrases.ts'
-import { findLastAcknowledgedWrite, inspectFinalReplicas } from './finalState.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type OperationFinding } from './finding.ts'
-import { describeReplicaObstacles, findObstacleToVersion } from './obstacles.ts'
+import { inspectLatestKey } from './finalState.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumValue } from './finding.ts'
+import { quorumMessageOf } from './obstacles.ts'
 
-export interface QuorumRisk extends OperationFinding {
-  /** The guarantee that holds without this risk. */
-  readonly otherwise: string
-  /** Actions after which the failure happens. */
-  readonly demonstration?: SuggestedChange<QuorumConfig, QuorumActionInput> | undefined
+interface QuorumRisk extends QuorumValue {
+  /** Actions after which the failure happens. The last action is the request that fails. */
+  readonly demonstration?:
+    | (Pick<SuggestedChange, 'question' | 'label'> & { readonly actions: readonly QuorumActionInput[] })
+    | undefined
 }
 
 /** Returns the risks at the end of a run, the most serious first. */
-export const listQuorumRisks = (run: FinishedQuorumRun): QuorumRisk[] =>
-  [findLostGuarantee(run), findStaleReadQuorum(run), findMissingSpare(run)].filter(isNotUndefined)
+export function listQuorumRisks(run: FinishedQuorumRun): QuorumRisk[] {
+  const guarantee = checkGuarantee(run)
+  const overlap = measureOverlap(run.scenario.config, !guarantee.isBad)
+  return [guarantee, checkReadQuorums(run), ...countSpareReplicas(run), ...overlap].map((risk) => ({
+    ...risk,
+    isDetail: true,
+  }))
+}
 
-/** Returns the risks that the original run does not have. */
-export function listNewQuorumRisks(run: FinishedQuorumRun): QuorumRisk[] {
-  const old = run.original && listQuorumRisks(run.original)
-  return listQuorumRisks(run).filter(({ outcome }) => old?.every((other) => other.outcome !== outcome))
+function measureOverlap(config: QuorumConfig, isGuaranteed: boolean): QuorumValue[] {
+  const { scheme, w, r, votes } = config
+  const n = totalReplicaVotes(config)
+  const count = Math.max(0, w + r - n)
+  const explain = () => ({
+    kind: 'quorumsOverlap',
+    outcome: `Every read quorum overlaps every write quorum in at least ${formatCount(count, votes ? 'vote' : 'replica')}`,
+    mechanism: say`W + R = ${w} + ${r} exceeds N = ${n}`,
+  })
+  const overlap = { id: 'overlap', label: 'Minimum quorum overlap', reading: countReading(count, n) }
+  return scheme === 'quorum' ? [{ ...overlap, ...(isGuaranteed && { explain }) }] : []
 }
 
 /** Returns the key, its replicas and the clients for further requests. */
 function prepareRequests(run: FinishedQuorumRun) {
   const { operations } = run.end
-  const { key = '', replicas = [], newest } = inspectFinalReplicas(run) ?? {}
+  const { key, replicas, newest, written } = inspectLatestKey(run)
   // A crashed client counts too. Otherwise its crash would seem to remove a risk.
   const writer = String(operations.findLast(isPutRequest)?.node ?? 'writer')
   const other = operations.findLast(({ node }) => node !== writer)?.node
@@ -48,6 +61,7 @@ function prepareRequests(run: FinishedQuorumRun) {
   return {
     key,
     replicas,
+    written,
     put: { do: 'put', client: writer, key, value },
     get: { do: 'get', client: reader, key },
   } as const
@@ -60,20 +74,23 @@ const takeQuorum = (replicas: readonly string[], size: number, { votes }: Quorum
 const recoverAll = ({ end }: FinishedQuorumRun): QuorumActionInput[] =>
   end.addresses.flatMap((node) => (isNodeUp(end, node) ? [] : { do: 'recover', node: String(node) }))
 
-function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
+function checkGuarantee(run: FinishedQuorumRun): QuorumRisk {
   const { config, instead = {} } = run.scenario
   const { scheme, ackAfter, sloppy, unreachable, nodes } = config
   const { replicas, put, get } = prepareRequests(run)
   const n = totalReplicaVotes(config)
-  if (replicas.length === 0 || n === 1) return undefined
+  const guarantee = { id: 'guarantee', label: 'Fresh reads guaranteed', reading: textReading('Yes') }
+  if (n === 1) return guarantee
   const createRisk = (
     outcome: string,
     cause: string,
     label: string,
     actions: QuorumActionInput[] | false,
   ): QuorumRisk => ({
-    ...createBadFinding('guaranteeLost', outcome, [cause]),
-    otherwise: scheme === 'leader' ? 'an acknowledged write survives a failover' : 'the quorums always overlap',
+    ...guarantee,
+    reading: textReading('No'),
+    isBad: true,
+    explain: () => ({ kind: 'guaranteeLost', outcome, mechanism: [cause] }),
     demonstration: actions
       ? { question: 'Can a read miss a write that has succeeded?', label, actions: [...recoverAll(run), ...actions] }
       : undefined,
@@ -85,7 +102,7 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
     return { do: 'partition', groups: [side, withoutItems(nodes, side)] }
   }
   if (scheme === 'leader') {
-    const response = run.recording.messages.findLast(({ message }) => fieldsOf<QuorumMessage>(message).kind === 'reply')
+    const response = run.recording.messages.findLast((sent) => quorumMessageOf(sent).kind === 'reply')
     const cause = 'with F = 0, the leader acknowledges it before any follower has it'
     const leader = String(response?.from ?? replicas[0])
     const actions: QuorumActionInput[] = [
@@ -94,12 +111,12 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
       { do: 'crash', node: leader },
       { ...get, beside: withoutItem(replicas, leader)[0] },
     ]
-    const outcome = 'a failover can lose an acknowledged write'
-    return ackAfter === 0 ? createRisk(outcome, cause, 'Write, then crash the leader', actions) : undefined
+    const outcome = 'A failover can lose an acknowledged write'
+    return ackAfter === 0 ? createRisk(outcome, cause, 'Write, then crash the leader', actions) : guarantee
   }
   if (scheme === 'everyone') {
     const cause = 'writes have no versions, so each replica keeps the write that arrives last'
-    return { ...createRisk('replicas can disagree forever', cause, '', false), otherwise: 'versions order all writes' }
+    return createRisk('Replicas can disagree forever', cause, '', false)
   }
   const w = Math.max(1, config.w - Number('put.wait' in instead))
   const r = Math.max(1, config.r - Number('get.wait' in instead))
@@ -111,7 +128,7 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
       : isLocal
         ? 'the store favors availability and responds even without a quorum'
         : hasFallbacks && 'a sloppy quorum counts fallback nodes, which a read may not ask'
-  if (!cause) return undefined
+  if (!cause) return guarantee
   const candidates = w + r <= n || isLocal ? replicas : [...replicas, ...withoutItems(nodes, replicas)]
   const from = takeQuorum(candidates, w + r > n && isLocal ? 1 : r, config)
   const canWrite = isLocal || countVotes(withoutItems(candidates, from), config.votes) >= w
@@ -120,32 +137,32 @@ function findLostGuarantee(run: FinishedQuorumRun): QuorumRisk | undefined {
     { ...put, beside: withoutItems(candidates, from)[0] },
     { ...get, beside: from[0] },
   ]
-  return createRisk('a read can miss an acknowledged write', cause, 'Show a stale read', canWrite && actions)
+  return createRisk('A read can miss an acknowledged write', cause, 'Show a stale read', canWrite && actions)
 }
 
-function findStaleReadQuorum(run: FinishedQuorumRun): QuorumRisk | undefined {
-  const { end, recording, scenario } = run
-  const { config } = scenario
-  const { key, replicas, get } = prepareRequests(run)
-  const written = findLastAcknowledgedWrite(run, key)
-  if (config.scheme !== 'quorum' || written === undefined) return undefined
+function checkReadQuorums(run: FinishedQuorumRun): QuorumRisk {
+  const { end } = run
+  const { config } = run.scenario
+  const { key, replicas, written, get } = prepareRequests(run)
+  const safe = { id: 'nextRead', label: 'Next read', reading: textReading('Not stale') }
+  if (config.scheme !== 'quorum' || written === undefined) return safe
   const version = versionWrittenByPut(written)
   const stored = (name: string) => valueStoredOnReplica(end, name, key)
   const holders = replicas.filter((name) => hasVersionOrNewer(stored(name), version))
   const lacking = withoutItems(replicas, holders).filter((name) => isNodeUp(end, name))
-  if (holders.length === 0 || countVotes(lacking, config.votes) < config.r) return undefined
+  if (holders.length === 0 || countVotes(lacking, config.votes) < config.r) return safe
   const from = takeQuorum(lacking, config.r, config)
   const names = sentenceToText(replicasInSentence(from))
-  const obstacles = from.map((name) => findObstacleToVersion(run, name, key, version, recording.length))
   const value = formatShortReplicaValue(written.description as QuorumPutRequest)
   return {
-    ...createBadFinding(
-      'staleQuorum',
-      `a new read from ${names} would return ${formatShortReplicaValue(mergeNewestVersions(from.map(stored)))}`,
-      say`${describeReplicaObstacles(obstacles)}, so only ${replicasInSentence(holders)} ${holders.length > 1 ? 'have' : 'has'} ${value}`,
-    ),
-    obstacles,
-    otherwise: 'no read quorum misses the last acknowledged write',
+    ...safe,
+    reading: textReading('Can be stale'),
+    isBad: true,
+    explain: () => ({
+      kind: 'staleQuorum',
+      outcome: `A new read from ${names} would return ${formatShortReplicaValue(mergeNewestVersions(from.map(stored)))}`,
+      mechanism: say`only ${replicasInSentence(holders)} ${holders.length > 1 ? 'have' : 'has'} the acknowledged value ${value}`,
+    }),
     demonstration: {
       question: `Does a read still return ${value} if it asks ${names}?`,
       label: `Read from ${names}`,
@@ -158,59 +175,57 @@ function findStaleReadQuorum(run: FinishedQuorumRun): QuorumRisk | undefined {
   }
 }
 
-/** Finds the request that can reach no quorum, or a quorum without a spare replica. */
-function findMissingSpare(run: FinishedQuorumRun): QuorumRisk | undefined {
+/** Counts how many more replicas a read and a write can reach than they need, the smaller number first. */
+function countSpareReplicas(run: FinishedQuorumRun): QuorumRisk[] {
   const { end, scenario } = run
   const { n, w, r, ackAfter, votes, scheme, sloppy, unreachable, nodes } = scenario.config
   const { replicas, put, get } = prepareRequests(run)
-  const candidates = sloppy && scheme !== 'leader' ? nodes : replicas
-  const failover = Math.max(n - Math.max(1, ackAfter), Math.min(ackAfter + 1, n))
-  const [worst] = [get, put]
-    .map((request) => {
-      const client = end.addresses.includes(request.client) ? request.client : put.client
-      const reachable = candidates.filter(
-        (name) => isNodeUp(end, name) && !areSeparatedByPartition(end.networkPartition, client, name),
-      )
-      const size = scheme === 'leader' ? failover : unreachable === 'answerLocal' ? 1 : request === get ? r : w
-      return { request: { ...request, client }, reachable, size, spare: countVotes(reachable, votes) - size }
-    })
-    .sort(ascendingBy('spare'))
-  if (worst === undefined || replicas.length === 0) return undefined
-  const { request, reachable, size, spare } = worst
-  const node = reachable.findLast((name) => countVotes([name], votes) > spare)
-  if (spare >= 0 && node === undefined) return undefined
-  const [noun, letter] = request.do === 'get' ? ['read', 'R'] : ['write', 'W']
-  const missing = withoutItems(candidates, reachable)
-  const separation = `the partition separates ${sentenceToText(clientInSentence(request.client))} from `
-  const obstacles = missing.map((name) =>
-    areSeparatedByPartition(end.networkPartition, request.client, name)
-      ? { before: separation, node: name, fault: 'partition' }
-      : { node: name, after: ' is down', fault: 'crash' },
-  )
   const isLeaderBased = scheme === 'leader'
-  const need = isLeaderBased
-    ? `it needs ${size} of the ${n} replicas`
-    : `it needs ${unreachable === 'answerLocal' ? 'a replica' : `${letter} = ${size}${missing.length > 0 ? '' : ` of N = ${totalReplicaVotes(scenario.config)}`}`}`
-  const subject = isLeaderBased ? 'a failover' : `the next ${noun}`
-  const outcome =
-    spare < 0
-      ? `${subject} would fail`
-      : `${subject} would fail if ${missing.length > 0 ? 'one more' : 'one'} replica crashed`
-  const crash: QuorumActionInput[] = spare < 0 || node === undefined ? [] : [{ do: 'crash', node }]
-  return {
-    ...createBadFinding(
-      'noSpare',
-      outcome,
-      obstacles.length > 0 ? say`${need}, and ${describeReplicaObstacles(obstacles)}` : [need],
-    ),
-    obstacles,
-    otherwise: `${subject} would succeed even after another crash`,
-    demonstration: isLeaderBased
-      ? undefined
-      : {
-          question: `Does a ${noun} still succeed${spare < 0 ? '' : ` if ${node} crashes`}?`,
-          label: spare < 0 ? `Try a ${noun}` : `Crash ${node} and ${noun}`,
-          actions: [...recoverAll(run).filter((action) => action.node === request.client), ...crash, request],
-        },
-  }
+  const candidates = sloppy && !isLeaderBased ? nodes : replicas
+  const failover = Math.max(n - Math.max(1, ackAfter), Math.min(ackAfter + 1, n))
+  const risks = (isLeaderBased ? [put] : [get, put]).map((request) => {
+    const client = end.addresses.includes(request.client) ? request.client : put.client
+    const listReachable = (from: string) =>
+      candidates.filter((name) => isNodeUp(end, name) && !areSeparatedByPartition(end.networkPartition, from, name))
+    // A failover is run by a replica, so the position of the client does not matter.
+    const reachable = greatest((isLeaderBased ? replicas : [client]).map(listReachable), ({ length }) => length) ?? []
+    const [noun, letter, quorum] = isLeaderBased
+      ? ['failover', '', failover]
+      : request === get
+        ? ['read', 'R = ', r]
+        : ['write', 'W = ', w]
+    const isLocal = !isLeaderBased && unreachable === 'answerLocal'
+    const size = isLocal ? 1 : quorum
+    const spare = countVotes(reachable, votes) - size
+    const unit = votes ? 'vote' : 'replica'
+    const node = reachable.findLast((name) => countVotes([name], votes) > spare)
+    const crash: QuorumActionInput[] = spare < 0 || node === undefined ? [] : [{ do: 'crash', node }]
+    const names = say`${spare < 0 ? 'only ' : ''}${replicasInSentence(reachable)}`
+    const available = reachable.length === 0 ? 'no replica' : names
+    const subject = isLeaderBased ? 'A failover' : `A new ${noun} by ${sentenceToText(clientInSentence(client))}`
+    const demonstration = {
+      question: `Does a ${noun} still succeed${spare < 0 ? '' : ` if ${node} crashes`}?`,
+      label: spare < 0 ? `Try a ${noun}` : `Crash ${node} and ${noun}`,
+      actions: [...recoverAll(run).filter((action) => action.node === client), ...crash, { ...request, client }],
+    }
+    return {
+      spare,
+      id: `spare:${noun}`,
+      label: `Spare ${unit}s for ${noun}s`,
+      reading: spare < 0 ? textReading('No quorum') : countReading(spare, countVotes(candidates, votes)),
+      isBad: spare < 0,
+      ...((spare <= 0 || reachable.length < candidates.length) && {
+        explain: () => ({
+          kind: spare > 0 ? 'spareReplicas' : 'noSpare',
+          outcome:
+            spare < 0
+              ? `${subject} would fail`
+              : `${subject} would have ${spare === 0 ? `no ${unit}` : `${formatCount(spare, unit)}`} to spare`,
+          mechanism: say`a ${noun} needs ${isLocal ? '' : letter}${formatCount(size, unit)}, and ${isLeaderBased ? say`${available} ${reachable.length > 1 ? 'are' : 'is'} reachable` : say`the client can reach ${available}`}`,
+        }),
+      }),
+      demonstration: isLeaderBased || (spare >= 0 && node === undefined) ? undefined : demonstration,
+    }
+  })
+  return risks.sort(ascendingBy('spare'))
 }

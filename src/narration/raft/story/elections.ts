@@ -1,7 +1,8 @@
+import { greatest } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { maxOverItems, withoutItems } from '../../../engine/text/collections.ts'
+import { maxOverItems } from '../../../engine/text/collections.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import {
   findRaftLeader,
   hasLiveRaftNodeWithFrozenTimers,
@@ -10,148 +11,162 @@ import {
   raftServersOf,
   serversConnectedToMajority,
 } from '../../../protocols/raft/cluster.ts'
-import { votersInConfiguration } from '../../../protocols/raft/log.ts'
-import type { RaftMessage } from '../../../protocols/raft/state.ts'
+import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
-import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
-import type { Conclusion } from '../../story/labStory.ts'
-import { formatServerTallyWithNoun } from '../phrases.ts'
-import { type FinishedRaftRun, findRaftEvents, formatVotesOfElection, type RaftServerStep } from './history.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { Cause, ValueExplanation } from '../../story/labStory.ts'
+import { formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import {
+  type FinishedRaftRun,
+  findRaftEvents,
+  listVotersReachedBy,
+  type RaftServerStep,
+  type RaftValue,
+} from './history.ts'
 
-export const serversAre = (names: readonly string[]): Sentence =>
-  say`${nodesInSentence(names)} ${names.length === 1 ? 'is' : 'are'}`
+/** With fewer candidacies, a run without a leader has only ended early. */
+const MIN_CANDIDACIES_OF_LIVELOCK = 10
 
-/** Returns the reason why a server became a candidate. */
-export function explainElectionTimeout(run: FinishedRaftRun, { index, node, action }: RaftServerStep): Sentence {
-  const frame = run.recording.frame(index)
-  const previous =
-    findRaftEvents(run, 'election').findLast((step) => step.index < index)?.node ?? run.scenario.config.leader
-  if (previous === undefined || previous === node) return say`the cluster had no leader`
-  const leader = say`leader ${nodeInSentence(previous)}`
-  // An action starts an election whether or not the leader has failed.
-  const forced = action === undefined ? '' : 'its election timer was made to expire'
-  const after = (event: Sentence) => (forced ? say`${forced} after ${event}` : event)
-  if (!isNodeUp(frame, previous))
-    return after(say`${leader} ${(frame.state(previous) as NamedRaftServer[1]).isPaused ? 'was paused' : 'crashed'}`)
-  if (areSeparatedByPartition(frame.networkPartition, previous, node))
-    return after(say`the partition separated it from ${leader}`)
-  if (frame.state(previous)?.role !== 'leader') {
-    const last = run.recording
-      .stateChangingSteps(previous)
-      .findLast((step) => step.index < index && step.before?.role === 'leader')
-    return after(say`${leader} ${last?.kind === 'recover' ? 'had crashed' : 'had stepped down'}`)
-  }
-  const termOf = (name: string) => (frame.state(name) as NamedRaftServer[1]).currentTerm
-  if (forced && termOf(node) > termOf(previous) + 1) return say`its higher term forced ${leader} to step down`
-  return forced ? [forced] : say`no heartbeat of ${leader} reached it in time`
+/** Returns the leader at the end of the run, and the time of its election if the run includes it. */
+export function measureRaftLeadership(run: FinishedRaftRun): [leader: RaftValue, electionTime: RaftValue | undefined] {
+  const { held, preVote } = run.scenario.config
+  const leader = findRaftLeader(run.end)
+  const election = leader && findRaftEvents(run, 'election').findLast(({ node }) => node === leader[0])
+  return [
+    {
+      id: 'leader',
+      label: 'Leader with a majority',
+      reading: textReading(leader ? `${leader[0]}, term ${leader[1].currentTerm}` : 'None'),
+      // With frozen timers, a connected majority is only waiting for the user to start an election.
+      isBad: !leader && !(hasLiveRaftNodeWithFrozenTimers(run.end) && serversConnectedToMajority(run.end).length > 0),
+      evidence: leader && [leader[0]],
+      explain: () =>
+        election ? explainElection(run, election) : leader ? explainKeptLeader(run, leader) : explainMissingLeader(run),
+    },
+    election && {
+      id: 'electionTime',
+      label: 'Leader elected at',
+      reading: timeReading(election.time_us),
+      isDetail: true,
+      // With frozen timers, only pre-vote changes this time by more than the pace of the scenario's script.
+      ...((!held || preVote) && {
+        explain: (causes) => ({
+          kind: 'leaderElected',
+          outcome: `${election.node} is elected at ${formatOutcomeTime(election.time_us)}${formatInsteadOf(causes)}`,
+          mechanism: explainElectionTime(run, causes),
+        }),
+      }),
+    },
+  ]
 }
 
-export function explainRaftElection(run: FinishedRaftRun, election: RaftServerStep): Sentence {
+function explainElection(run: FinishedRaftRun, election: RaftServerStep): ValueExplanation {
   const { node, index, after } = election
+  const term = after.currentTerm
+  const previous = findRaftEvents(run, 'election').findLast((step) => step.index < index)
   const candidacy = findRaftEvents(run, 'candidacy').findLast((step) => step.node === node && step.index < index)
-  const frame = run.recording.frame(index)
-  const configuration = latestMembershipKnownToServer(frame, after)
-  const live = configuration.members.filter((name) => isNodeUp(frame, name)).length
-  const latest = run.recording.steps.findLast(
-    (step) => step.index < index && (step.kind === 'crash' || step.kind === 'recover'),
+  const failure = explainTermWithoutLeader(run, term - 1)
+  // A leader that only learns of the winner's term has not caused the election by stepping down.
+  const stepDown = findRaftEvents(run, 'stepDown').findLast(
+    (step) => step.index < index && step.index > (previous?.index ?? 0) && (failure || step.after.currentTerm < term),
   )
-  const isRestored =
-    latest?.kind === 'recover' &&
-    !findRaftLeader(run.recording.frame(latest.index)) &&
-    findRaftEvents(run, 'election').find((step) => step.index > latest.index)?.index === index &&
-    configuration.members.includes(String(latest.node)) &&
-    2 * (live - 1) <= configuration.members.length
-  const majority =
-    live < configuration.members.length && !frame.networkPartition && !configuration.old
-      ? isRestored
-        ? `the recovery of ${latest.node} restored a majority`
-        : `the ${live} servers that were up are still a majority of ${configuration.members.length}${2 * (live - 1) > configuration.members.length ? '' : ', with none to spare'}`
-      : `${formatVotesOfElection(run, election)} voted for it`
-  return say`${nodeInSentence(node)} ${changedValueInSentence(`becomes the leader of term ${after.currentTerm}`)}, because ${explainElectionTimeout(run, candidacy ?? election)}, and ${majority}.`
+  const winner = nodeInSentence(node)
+  const start = candidacy?.action === undefined ? 'timed out' : 'was made to time out'
+  const victory = run.scenario.config.preVote ? 'won both the pre-vote and the election' : 'won a majority of the votes'
+  const mechanism = stepDown?.from
+    ? say`the higher term of ${nodeInSentence(stepDown.from)} made leader ${nodeInSentence(stepDown.node)} step down, and ${winner} then ${victory}`
+    : failure
+      ? say`${failure} in term ${term - 1}, and ${winner} then ${victory}`
+      : say`${winner} ${start} and ${victory}`
+  return { kind: 'leaderElected', outcome: `${node} becomes the leader of term ${term}`, mechanism }
 }
 
-/** Explains why the candidates of a term lost. Returns undefined if the term had a leader or no candidate. */
+function explainElectionTime(run: FinishedRaftRun, [cause]: readonly Cause<FinishedRaftRun>[]): Sentence | undefined {
+  if (cause === undefined) return undefined
+  const countTerms = (one: FinishedRaftRun) =>
+    new Set(findRaftEvents(one, 'candidacy').map(({ after }) => after.currentTerm)).size
+  const [terms, otherTerms] = [countTerms(run), countTerms(cause.repeated)]
+  const time_us = (one: FinishedRaftRun) => findRaftEvents(one, 'election').at(-1)?.time_us ?? 0
+  const isLater = time_us(run) > time_us(cause.repeated)
+  if (terms !== otherTerms && terms > otherTerms === isLater)
+    return say`the servers held ${formatCount(terms, 'election')} instead of ${otherTerms}`
+  return isLater && run.scenario.config.preVote && !cause.repeated.scenario.config.preVote
+    ? say`pre-vote added a round trip before each election`
+    : undefined
+}
+
+function explainKeptLeader(run: FinishedRaftRun, [name, { currentTerm }]: NamedRaftServer): ValueExplanation {
+  const refusal = run.facts('preVoteDecided')?.findLast(({ fact }) => fact.hasLiveLeader)
+  return {
+    kind: 'leaderKept',
+    outcome: `${name} stays the leader of term ${currentTerm}`,
+    mechanism: refusal
+      ? say`the pre-vote of ${nodeInSentence(refusal.fact.candidateId)} was refused while the leader was alive`
+      : say`no message with a higher term has reached it`,
+  }
+}
+
+function explainMissingLeader(run: FinishedRaftRun): ValueExplanation {
+  const { end, scenario } = run
+  const live = raftServersOf(end).filter(([name]) => isNodeUp(end, name))
+  const oldLeader = live.find(([, { role }]) => role === 'leader')
+  const outcome = oldLeader ? 'No leader can commit entries' : 'The cluster has no leader'
+  if (serversConnectedToMajority(end).length === 0) {
+    const server = oldLeader ?? greatest(live, (one) => listVotersReachedBy(end, one).length)
+    return {
+      kind: 'noMajority',
+      outcome: oldLeader ? outcome : 'No leader can be elected',
+      mechanism: server && describeRaftReach(run, server),
+    }
+  }
+  const term = maxOverItems(live, ([, s]) => s.currentTerm)
+  if (hasLiveRaftNodeWithFrozenTimers(end)) {
+    const mechanism =
+      explainTermWithoutLeader(run, term) ?? say`the election timers are frozen, so no new election starts`
+    return { kind: 'timersFrozen', outcome: `${outcome} yet`, mechanism }
+  }
+  const failure = explainTermWithoutLeader(run, term - 1)
+  const { timeout_ms, spread_ms } = scenario.config
+  const timeouts = spread_ms === 0 ? `exactly ${timeout_ms}` : `${timeout_ms} to ${timeout_ms + spread_ms}`
+  const mechanism =
+    findRaftEvents(run, 'candidacy').length < MIN_CANDIDACIES_OF_LIVELOCK
+      ? say`the run ends before a candidate wins`
+      : say`elections keep failing with timeouts of ${timeouts} ms${failure ? say`: ${failure}` : ''}`
+  return { kind: 'noElection', outcome, mechanism }
+}
+
+/** Compares the voters that a server reaches at the end of the run with the majority that it needs. */
+export function describeRaftReach({ end }: FinishedRaftRun, server: NamedRaftServer): Sentence {
+  const [name, state] = server
+  const { members, old } = latestMembershipKnownToServer(end, state)
+  const subject = say`${state.role === 'leader' ? 'leader ' : ''}${nodeInSentence(name)}`
+  if (old) return say`${subject} needs majorities of both the old and the new members`
+  const others = listVotersReachedBy(end, server).filter((voter) => voter !== name)
+  const reached =
+    others.length > 3
+      ? `${others.length} other servers`
+      : others.length > 0
+        ? nodesInSentence(others)
+        : 'no other member'
+  const majority = Math.floor(members.length / 2) + 1
+  const isLimited = others.length > 0 && others.length < Math.min(majority, members.length - 1)
+  return say`a majority needs ${majority} of ${formatCount(members.length, 'server')}, and ${subject} reaches ${isLimited ? 'only ' : ''}${reached}`
+}
+
+/** Returns the reason why the candidates of a term lost, or undefined if the term had a leader or no candidate. */
 export function explainTermWithoutLeader(run: FinishedRaftRun, term: number): Sentence | undefined {
   const { recording, end } = run
   const candidacies = findRaftEvents(run, 'candidacy').filter(({ after }) => after.currentTerm === term)
   if (candidacies.length === 0 || raftServersOf(end).some(([, s]) => s.past.ledTerms.includes(term))) return undefined
-  const because = (cause: Sentence) => say`Term ${term} had no leader, because ${cause}.`
   const connected = candidacies
     .filter(({ index, node }) => serversConnectedToMajority(recording.frame(index)).some(([name]) => name === node))
     .map(({ node }) => node)
     .sort()
   if (connected.length === 0)
-    return because(say`${nodesInSentence(candidacies.map(({ node }) => node))} could not reach a majority`)
-  const ballots = recording.messages.filter(({ message }) => {
-    const sent = message as RaftMessage
-    return (sent.kind === 'vote' || sent.kind === 'requestVote') && sent.term === term
-  })
+    return say`${nodesInSentence(candidacies.map(({ node }) => node))} could not reach a majority`
   const refusal = run.facts('voteDecided')?.find(({ fact }) => fact.term === term && fact.refusal === 'logBehind')
-  const crashed = ballots.find(({ lost, to }) => lost === 'receiverDown' && connected.includes(to as string))
-  if (crashed) return because(say`candidate ${nodeInSentence(crashed.to)} went down during the election`)
-  if (refusal)
-    return because(
-      say`candidate ${nodeInSentence(refusal.fact.candidateId)} was refused for its outdated log${connected.length > 1 ? ' and the other votes were split' : ''}`,
-    )
+  if (refusal) return say`candidate ${nodeInSentence(refusal.fact.candidateId)} was refused for its outdated log`
   if (connected.length > 1)
-    return because(
-      say`${connected.length > 3 ? `${connected.length} candidates` : nodesInSentence(connected)} were candidates at the same time and split the vote`,
-    )
-  return because(say`too few votes reached ${nodesInSentence(connected)} in time`)
-}
-
-/** Concludes a run that ends without a leader that can reach a majority. */
-export function concludeWithoutRaftLeader(run: FinishedRaftRun): Conclusion {
-  const { end, scenario } = run
-  const live = raftServersOf(end).filter(([name]) => isNodeUp(end, name))
-  const [first] = live.toSorted(([, a], [, b]) => Number(b.role === 'leader') - Number(a.role === 'leader'))
-  if (first === undefined)
-    return {
-      kind: 'noMajority',
-      says: say`${wrongValueInSentence('Nothing can be committed')}, because all servers are down. Their terms, votes and logs are safe on disk.`,
-    }
-  const [name, server] = first
-  if (serversConnectedToMajority(end).length === 0) {
-    const configuration = latestMembershipKnownToServer(end, server)
-    const { members, old } = configuration
-    const up = votersInConfiguration(configuration).filter((voter) => isNodeUp(end, voter))
-    const down = withoutItems(votersInConfiguration(configuration), up)
-    const needed = old
-      ? 'joint consensus needs a majority of both the old and the new members'
-      : `a majority needs ${Math.floor(members.length / 2) + 1} of ${members.length} servers`
-    const cause =
-      up.length === 0
-        ? say`all voting members are down`
-        : end.networkPartition && (down.length === 0 || 2 * up.length > members.length)
-          ? say`${down.length > 0 ? say`${serversAre(down)} down, ` : ''}no side of the partition has enough live servers`
-          : say`${serversAre(down)} down, so only ${serversAre(up)} up`
-    const outcome =
-      server.role === 'leader'
-        ? say`${nodeInSentence(name)} still acts as leader but ${wrongValueInSentence('cannot commit anything')}`
-        : say`${wrongValueInSentence('No leader can be elected')} and nothing can be committed`
-    return { kind: 'noMajority', says: say`${outcome}, because ${cause}, and ${needed}.` }
-  }
-  const term = maxOverItems(live, ([, s]) => s.currentTerm)
-  const outcome = wrongValueInSentence('The cluster has no leader that can commit')
-  const [downLeader] = raftServersOf(end).findLast(([other, s]) => s.role === 'leader' && !isNodeUp(end, other)) ?? []
-  if (hasLiveRaftNodeWithFrozenTimers(end))
-    return {
-      kind: 'timersFrozen',
-      says: say`${outcome}, because ${downLeader ? say`${nodeInSentence(downLeader)} is down and ` : ''}the frozen timers start no new election. ${explainTermWithoutLeader(run, term) ?? 'Enough servers are up to elect a leader once the timers run.'}`,
-    }
-  const { timeout_ms, spread_ms } = scenario.config
-  const cause =
-    findRaftEvents(run, 'candidacy').length < 10
-      ? 'the run ends before an election is won'
-      : `elections keep failing with timeouts of ${spread_ms === 0 ? `exactly ${timeout_ms}` : `${timeout_ms} to ${timeout_ms + spread_ms}`} ms`
-  const detail = explainTermWithoutLeader(run, term - 1)
-  return { kind: 'noElection', says: say`${outcome}, because ${cause}.${detail ? say` ${detail}` : ''}` }
-}
-
-/** Returns "4 of 5 servers" for the members that a leader can reach at the end of the run. */
-export function formatServersReachedByLeader({ end }: FinishedRaftRun, [leader, state]: NamedRaftServer): string {
-  const servers = raftServersOf(end)
-    .map(([name]) => name)
-    .filter((name) => isNodeUp(end, name) && !areSeparatedByPartition(end.networkPartition, leader, name))
-  return formatServerTallyWithNoun({ configuration: latestMembershipKnownToServer(end, state), servers })
+    return say`${connected.length > 3 ? `${connected.length} candidates` : say`candidates ${nodesInSentence(connected)}`} split the vote`
+  return say`${nodesInSentence(connected)} received too few votes`
 }

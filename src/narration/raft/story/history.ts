@@ -1,13 +1,23 @@
+import { isNodeUp, type World } from '../../../engine/kernel/world.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { latestMembershipKnownToServer } from '../../../protocols/raft/cluster.ts'
+import { latestMembershipKnownToServer, type NamedRaftServer } from '../../../protocols/raft/cluster.ts'
 import type { RaftAction, RaftConfig } from '../../../protocols/raft/config.ts'
 import type { RaftFact } from '../../../protocols/raft/facts.ts'
-import { lastLogIndex, lastLogTerm, logIncludingSnapshot, logTermAt } from '../../../protocols/raft/log.ts'
+import {
+  lastLogIndex,
+  lastLogTerm,
+  logIncludingSnapshot,
+  logTermAt,
+  votersInConfiguration,
+} from '../../../protocols/raft/log.ts'
 import type { RaftMessage, RaftNodeState, RaftRequestId, RaftServerState } from '../../../protocols/raft/state.ts'
-import type { FinishedRun } from '../../story/labStory.ts'
+import type { FinishedRun, StoryValue } from '../../story/labStory.ts'
 import { formatServerTallyWithNoun } from '../phrases.ts'
 
 export type FinishedRaftRun = FinishedRun<RaftNodeState, RaftConfig, RaftFact, RaftAction>
+
+export type RaftValue = StoryValue<FinishedRaftRun>
 
 export type RaftServerStep = Step<RaftNodeState> & {
   readonly node: string
@@ -47,3 +57,9 @@ export const findLogIndicesOfRequest = (server: RaftServerState, id: RaftRequest
 /** Returns "3 of 5 servers" for the servers that have voted for a new leader. */
 export const formatVotesOfElection = ({ end }: FinishedRaftRun, { after }: RaftServerStep): string =>
   formatServerTallyWithNoun({ configuration: latestMembershipKnownToServer(end, after), servers: after.votes })
+
+/** Returns the running voters that a server can reach, including the server itself if it is a voter. */
+export const listVotersReachedBy = (world: World<RaftNodeState>, [name, state]: NamedRaftServer): string[] =>
+  votersInConfiguration(latestMembershipKnownToServer(world, state)).filter(
+    (voter) => isNodeUp(world, voter) && !areSeparatedByPartition(world.networkPartition, name, voter),
+  )

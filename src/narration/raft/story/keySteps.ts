@@ -1,17 +1,20 @@
+import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import {
   latestMembershipKnownToServer,
+  type NamedRaftServer,
   raftServersOf,
   serversConnectedToMajority,
 } from '../../../protocols/raft/cluster.ts'
 import { lastLogIndex, logIncludingSnapshot, votersInConfiguration } from '../../../protocols/raft/log.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
-import { nodeInSentence, say } from '../../sentence.ts'
+import { nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
 import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
-import { explainElectionTimeout, explainTermWithoutLeader } from './elections.ts'
+import { explainTermWithoutLeader } from './elections.ts'
 import {
   type FinishedRaftRun,
   findLogIndicesOfRequest,
@@ -70,11 +73,31 @@ const EVENT_TEXTS: Readonly<Record<RaftEventKind, EventText>> = {
   },
 }
 
-function explainCandidacy(step: RaftServerStep, run: FinishedRaftRun): Sentence {
-  const { before } = step
-  return before.role === 'candidate'
-    ? say`its timer expired before it had a majority of the votes in term ${before.currentTerm}`
-    : explainElectionTimeout(run, step)
+/** Returns the reason why a server became a candidate. */
+function explainCandidacy({ index, node, action, before }: RaftServerStep, run: FinishedRaftRun): Sentence {
+  if (before.role === 'candidate')
+    return say`its timer expired before it had a majority of the votes in term ${before.currentTerm}`
+  const frame = run.recording.frame(index)
+  const previous =
+    findRaftEvents(run, 'election').findLast((step) => step.index < index)?.node ?? run.scenario.config.leader
+  if (previous === undefined || previous === node) return say`the cluster had no leader`
+  const leader = say`leader ${nodeInSentence(previous)}`
+  // An action starts an election whether or not the leader has failed.
+  const forced = action === undefined ? '' : 'its election timer was made to expire'
+  const after = (event: Sentence) => (forced ? say`${forced} after ${event}` : event)
+  if (!isNodeUp(frame, previous))
+    return after(say`${leader} ${(frame.state(previous) as NamedRaftServer[1]).isPaused ? 'was paused' : 'crashed'}`)
+  if (areSeparatedByPartition(frame.networkPartition, previous, node))
+    return after(say`the partition separated it from ${leader}`)
+  if (frame.state(previous)?.role !== 'leader') {
+    const last = run.recording
+      .stateChangingSteps(previous)
+      .findLast((step) => step.index < index && step.before?.role === 'leader')
+    return after(say`${leader} ${last?.kind === 'recover' ? 'had crashed' : 'had stepped down'}`)
+  }
+  const termOf = (name: string) => (frame.state(name) as NamedRaftServer[1]).currentTerm
+  if (forced && termOf(node) > termOf(previous) + 1) return say`its higher term forced ${leader} to step down`
+  return forced ? [forced] : say`no heartbeat of ${leader} reached it in time`
 }
 
 /** Without this step, a minority would seem to win the next election. */
@@ -116,7 +139,15 @@ export function chooseRaftKeySteps(run: FinishedRaftRun): StoryStep[] {
   const faults = [run.recording.steps.find(isFault), lastCrash, ...run.changes.slice(-2).map(({ step }) => step)]
   return [
     createStartStep(start),
-    ...(violation ? [violation] : []),
+    ...(violation
+      ? [
+          {
+            step: violation.step,
+            label: 'Violation',
+            headline: say`${wrongValueInSentence(violation.title)}: ${violation.event}, because ${violation.cause}.`,
+          },
+        ]
+      : []),
     ...faults.flatMap((step) => (step && isFault(step) ? describeFault(run, step) : [])),
     ...(run.facts('removedFromCluster') ?? []).slice(-1).map(({ step: { index, node } }) => ({
       step: index,
@@ -135,21 +166,17 @@ function describeRepeatedElection(run: FinishedRaftRun, from: number): StoryStep
   const step = findRaftEvents(run, 'candidacy').find(({ after }) => after.currentTerm === term)
   const failure = explainTermWithoutLeader(run, term - 1)
   if (!step || !failure || step.index < from) return []
-  const headline = say`${failure} ${nodeInSentence(step.node)} starts a new election in term ${term}.`
+  const headline = say`Term ${term - 1} had no leader, because ${failure}. ${nodeInSentence(step.node)} starts a new election in term ${term}.`
   return [{ step: step.index, label: 'New election', headline }]
 }
 
 const isFault = ({ kind }: Step): boolean => kind === 'crash' || kind === 'partition'
 
-function describeFault({ recording, changes }: FinishedRaftRun, { index, node, action }: Step): StoryStep[] {
-  if (node === null)
-    return [
-      {
-        step: index,
-        label: 'Partition',
-        headline: say`The network is partitioned. Only a side with a majority of the servers can elect a leader or commit.`,
-      },
-    ]
+function describeFault({ recording, changes }: FinishedRaftRun, { index, node, action }: Step): StoryStep {
+  if (node === null) {
+    const headline = say`The network is partitioned. Only a side with a majority of the servers can elect a leader or commit.`
+    return { step: index, label: 'Partition', headline }
+  }
   const state = recording.stateAt(node, index)
   const role = state?.role
   const [successor] = raftServersOf(recording.frame(index)).flatMap(([name, other]) =>
@@ -157,7 +184,7 @@ function describeFault({ recording, changes }: FinishedRaftRun, { index, node, a
   )
   if (successor !== undefined) {
     const headline = say`The old leader ${nodeInSentence(node)} goes down. ${nodeInSentence(successor)} has already replaced it in a later term.`
-    return [{ step: index, label: `${node} is down`, headline }]
+    return { step: index, label: `${node} is down`, headline }
   }
   const isPlanned = changes.length > 0 && changes.every(({ step }) => step.action !== action)
   const consequence =
@@ -166,11 +193,6 @@ function describeFault({ recording, changes }: FinishedRaftRun, { index, node, a
       : role === 'leader'
         ? 'its heartbeats stop. The other servers can notice this only by a timeout'
         : 'it can neither vote nor store entries'
-  return [
-    {
-      step: index,
-      label: `${node} is down`,
-      headline: say`${nodeInSentence(node)} goes down${isPlanned ? ', as planned in this scenario' : ''}, so ${consequence}.`,
-    },
-  ]
+  const headline = say`${nodeInSentence(node)} goes down${isPlanned ? ', as planned in this scenario' : ''}, so ${consequence}.`
+  return { step: index, label: `${node} is down`, headline }
 }

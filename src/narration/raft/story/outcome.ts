@@ -1,74 +1,120 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { addToCount } from '../../../engine/text/collections.ts'
+import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
+import { isNotUndefined } from '../../../engine/text/collections.ts'
+import { capitalize } from '../../../engine/text/plural.ts'
 import { findRaftLeader, latestMembershipKnownToServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
-import { logTermAt } from '../../../protocols/raft/log.ts'
-import type { RaftClientRequest } from '../../../protocols/raft/state.ts'
-import { nodesInSentence } from '../../nodesInSentence.ts'
-import type { OutcomePart } from '../../story/labStory.ts'
-import { type FinishedRaftRun, findRaftEvents } from './history.ts'
-import { formatRaftReadResult, isRaftRequestAnswered, nameRaftRequest } from './requests.ts'
-import { listRaftRisks } from './risks.ts'
-import { findRaftViolation } from './violations.ts'
+import { lastLogIndex, logTermAt } from '../../../protocols/raft/log.ts'
+import { isFault } from '../../causes/faultActions.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
+import { countReading, textReading } from '../../story/outcome.ts'
+import { formatLogEntryRange } from '../phrases.ts'
+import { measureRaftLeadership } from './elections.ts'
+import { type FinishedRaftRun, findRaftEvents, type RaftValue } from './history.ts'
+import { measureRaftRequests } from './requests.ts'
+import { measureRaftFaultTolerance } from './risks.ts'
+import { findRaftViolation, listRaftSafetyGaps } from './violations.ts'
 
-/** Network latencies and election timeouts are random, so a smaller difference in time is noise. */
-const TIME_STEP_MS = 100
-
-function describeTime(id: string, event: string, time_us: number): OutcomePart {
-  const steps = Math.round(time_us / 1000 / TIME_STEP_MS)
-  const value = steps === 0 ? `under ${TIME_STEP_MS / 2} ms` : `about ${steps * TIME_STEP_MS} ms`
-  return { id, says: `${event} ${value}`, value }
-}
-
-/** Returns an ID for each request that is the same in every run of the scenario. */
-export function listRaftRequestIds({ recording }: FinishedRaftRun): string[] {
-  const counts = new Map<string, number>()
-  return recording.operationRecords.map((request) => {
-    const name = `${request.operation.node} ${nameRaftRequest(request)}`
-    addToCount(counts, name)
-    return `${name} ${counts.get(name)}`
-  })
-}
-
-export function describeRaftOutcome(run: FinishedRaftRun): OutcomePart[] {
-  const { end, recording } = run
-  const leader = findRaftLeader(end)
-  const election = leader && findRaftEvents(run, 'election').findLast(({ node }) => node === leader[0])
-  const ids = listRaftRequestIds(run)
-  const requests = recording.operationRecords.map((request, i) => {
-    const { operation } = request
-    const [id, name] = [ids[i] as string, `the ${nameRaftRequest(request)}`]
-    const otherwise = `${name} does not take place`
-    if (!isRaftRequestAnswered(request)) return [{ id, says: `${name} gets no reply`, otherwise }]
-    const value = (operation.description as RaftClientRequest).do === 'get' ? formatRaftReadResult(request) : undefined
-    return [
-      { id, says: `${name} ${value ? `returns ${value}` : 'succeeds'}`, value, otherwise },
-      describeTime(`${id} time`, `${name} takes`, (operation.returned_us ?? 0) - operation.invoked_us),
-    ]
-  })
-  const lagging = raftServersOf(end).flatMap(([name, server]) => {
-    if (!leader || !latestMembershipKnownToServer(end, leader[1]).members.includes(name)) return []
-    const { commitIndex } = leader[1]
-    const hasEntries =
-      server.commitIndex >= commitIndex || logTermAt(server, commitIndex) === logTermAt(leader[1], commitIndex)
-    return hasEntries || !isNodeUp(end, name) ? [] : name
-  })
+export function measureRaftOutcome(run: FinishedRaftRun, invariants: readonly RaftValue[]): RaftValue[] {
+  const { end } = run
+  const safety = measureSafety(run)
+  const isSafetyInDoubt = safety.some(({ isBad }) => isBad)
+  const [leader, electionTime] = measureRaftLeadership(run)
+  const { unanswered, answered, durations } = measureRaftRequests(run)
+  const logs = measureLogs(run)
+  const leaders = raftServersOf(end).filter(([name, { role }]) => role === 'leader' && isNodeUp(end, name))
   return [
-    { id: 'safety', says: findRaftViolation(run) ? 'safety is violated' : 'safety holds' },
-    ...requests.flatMap((parts) => parts.slice(0, 1)),
+    ...(isSafetyInDoubt ? safety : []),
+    ...(findRaftLeader(end) ? [...unanswered, ...answered.toReversed(), leader] : [leader, ...unanswered, ...answered]),
+    ...logs.caughtUp,
+    measureRaftFaultTolerance(run),
+    ...durations,
+    electionTime,
+    ...logs.others,
+    { id: 'leaders', label: 'Servers acting as leader', reading: countReading(leaders.length), isDetail: true },
+    ...(isSafetyInDoubt ? [] : safety),
+    // The value `safety` tells a violation, so a violated invariant is only a row of the table.
+    ...invariants.map(({ explain: _explain, ...row }) =>
+      row.id === 'invariant:ElectionSafety' && invariants.every(({ isBad }) => !isBad)
+        ? { ...row, explain: explainSingleLeaders }
+        : row,
+    ),
+  ].filter(isNotUndefined)
+}
+
+const explainSingleLeaders = (): ValueExplanation => ({ kind: 'safetyHolds', outcome: 'No term has two leaders' })
+
+function measureSafety(run: FinishedRaftRun): RaftValue[] {
+  const violation = findRaftViolation(run)
+  const gaps = listRaftSafetyGaps(run)
+  const [gap] = gaps
+  return [
     {
-      id: 'leader',
-      says: leader ? `${leader[0]} leads term ${leader[1].currentTerm} in the end` : 'no leader can commit in the end',
+      id: 'safety',
+      label: 'Safety',
+      reading: textReading(violation ? 'Violated' : 'Holds'),
+      isBad: violation !== undefined,
+      explain: (causes) =>
+        violation
+          ? {
+              kind: 'safetyViolated',
+              outcome: `${violation.title}: ${sentenceToText(violation.event)}`,
+              mechanism: [violation.cause],
+            }
+          : {
+              kind: 'safetyHolds',
+              outcome: causes.some(({ change }) => isFault(change))
+                ? 'This run does not reach the safety violation'
+                : 'Safety holds in this run',
+            },
     },
-    ...listRaftRisks(run).map(({ kind, outcome, otherwise }) => ({ id: kind, says: outcome, otherwise })),
-    ...requests.flatMap((parts) => parts.slice(1)),
-    ...(election ? [describeTime('electionTime', `${election.node} is elected after`, election.time_us)] : []),
     {
-      id: 'logs',
-      says:
-        lagging.length > 0
-          ? `committed entries are missing on ${sentenceToText(nodesInSentence(lagging))}`
-          : 'no running server lacks a committed entry',
+      id: 'safetyRules',
+      label: 'Missing safety rules',
+      reading: countReading(gaps.length),
+      isBad: gap !== undefined,
+      isDetail: true,
+      ...(gap && {
+        explain: () => ({ kind: 'guaranteeLost', outcome: capitalize(gap.risk), mechanism: [gap.effect] }),
+      }),
     },
   ]
+}
+
+/** Returns whether each member has the committed entries. A member that has caught up matters more than the others. */
+function measureLogs(run: FinishedRaftRun): { caughtUp: RaftValue[]; others: RaftValue[] } {
+  const { end } = run
+  const values: ReturnType<typeof measureLogs> = { caughtUp: [], others: [] }
+  const [, reference] = findRaftLeader(end) ?? []
+  if (reference === undefined) return values
+  const { members } = latestMembershipKnownToServer(end, reference)
+  const { commitIndex } = reference
+  for (const [name, server] of raftServersOf(end).filter(([one]) => members.includes(one))) {
+    const isComplete =
+      server.commitIndex >= commitIndex || logTermAt(server, commitIndex) === logTermAt(reference, commitIndex)
+    const mechanism = isComplete ? explainCatchUp(run, name) : undefined
+    const predicate = mechanism ? 'catches up' : isComplete ? 'has every committed entry' : 'lacks a committed entry'
+    values[mechanism ? 'caughtUp' : 'others'].push({
+      id: `log:${name}`,
+      label: `Log of ${name}`,
+      reading: textReading(isComplete ? 'Up to date' : 'Behind'),
+      isDetail: true,
+      explain: () => ({ kind: isComplete ? 'logComplete' : 'logBehind', outcome: `${name} ${predicate}`, mechanism }),
+    })
+  }
+  return values
+}
+
+/** Says how a follower got the entries that it lacked at its last recovery. Returns undefined if it got none. */
+function explainCatchUp(run: FinishedRaftRun, name: string): Sentence | undefined {
+  const recovery = run.recording.steps.findLast(({ kind, node }) => kind === 'recover' && node === name)
+  const now = run.end.state(name)
+  if (recovery?.after?.role !== 'follower' || now?.role !== 'follower') return undefined
+  const find = (kind: 'snapshotInstall' | 'truncation') =>
+    findRaftEvents(run, kind).find(({ node, index }) => node === name && index > recovery.index)?.from
+  const [installer, repairer] = [find('snapshotInstall'), find('truncation')]
+  if (installer) return say`leader ${nodeInSentence(installer)} sent it a snapshot in place of the discarded entries`
+  if (repairer) return say`leader ${nodeInSentence(repairer)} replaced its conflicting entries through AppendEntries`
+  const [first, last] = [lastLogIndex(recovery.after) + 1, lastLogIndex(now)]
+  return first > last ? undefined : say`the leader sent it ${formatLogEntryRange(first, last)} through AppendEntries`
 }

@@ -1,5 +1,4 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
 import {
   findRaftLeader,
   hasLiveRaftNodeWithFrozenTimers,
@@ -7,63 +6,24 @@ import {
   serversConnectedToMajority,
 } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
-import type { LabStory, RunMeasure, SuggestedChange } from '../../story/labStory.ts'
-import { concludeRaftRun } from './conclusion.ts'
+import type { LabStory, SuggestedChange } from '../../story/labStory.ts'
 import type { FinishedRaftRun } from './history.ts'
 import { chooseRaftKeySteps } from './keySteps.ts'
-import { describeRaftOutcome } from './outcome.ts'
-import { findRaftCompletionMs, isRaftRequestAnswered } from './requests.ts'
-import { findNewRaftRisk } from './risks.ts'
+import { measureRaftOutcome } from './outcome.ts'
+import { measureRaftRequests } from './requests.ts'
+import { suggestRaftFailure } from './risks.ts'
 import { findRaftViolation } from './violations.ts'
 
 export const raftStory: LabStory<FinishedRaftRun> = {
   keySteps: chooseRaftKeySteps,
-  conclude: concludeRaftRun,
-  outcome: describeRaftOutcome,
-  measure,
+  outcome: measureRaftOutcome,
   suggest,
   secondsUntilConsequence,
 }
 
-function measure(run: FinishedRaftRun): RunMeasure[] {
-  const { end, recording } = run
-  const leader = findRaftLeader(end)
-  const servers = raftServersOf(end).map(([name]) => name)
-  const down = servers.filter((name) => !isNodeUp(end, name))
-  const requests = recording.operationRecords
-  const open = requests.filter((request) => !isRaftRequestAnswered(request)).map(({ operation }) => operation.node)
-  const isUnsafe = findRaftViolation(run) !== undefined
-  const time = findRaftCompletionMs(run)
-  return [
-    {
-      label: 'Leader with a majority',
-      value: leader ? `${leader[0]}, term ${leader[1].currentTerm}` : 'None',
-      isBad: !leader,
-      evidence: leader && [leader[0]],
-    },
-    requests.length > 0 && {
-      label: 'Requests answered',
-      value: `${requests.length - open.length} of ${requests.length}`,
-      isBad: open.length > 0,
-      evidence: distinctItems(open),
-    },
-    {
-      label: 'Servers up',
-      value: `${servers.length - down.length} of ${servers.length}`,
-      isBad: 2 * down.length >= servers.length,
-      evidence: down,
-    },
-    { label: 'Safety', value: isUnsafe ? 'Violated' : 'Holds', isBad: isUnsafe },
-    time !== undefined && {
-      label: requests.some(isRaftRequestAnswered) ? 'Last reply at' : 'Last election at',
-      value: `${time} ms`,
-    },
-  ].filter((fact) => fact !== false)
-}
-
 function suggest(run: FinishedRaftRun): SuggestedChange<RaftConfig> {
   const { end, scenario } = run
-  const demonstration = concludeRaftRun(run).kind === 'guaranteeLost' && findNewRaftRisk(run)?.demonstration
+  const demonstration = !findRaftViolation(run) && suggestRaftFailure(run)
   if (demonstration) return demonstration
   const leader = findRaftLeader(end)
   const down = scenario.config.servers.find((name) => !isNodeUp(end, name))
@@ -77,37 +37,47 @@ function suggest(run: FinishedRaftRun): SuggestedChange<RaftConfig> {
     return {
       question: 'Do random timeouts end the split votes?',
       label: 'Randomize the timeouts',
+      measure: 'leader',
       config: { spread_ms: Math.ceil(Math.min(timeout_ms, 1000) / 2) },
     }
-  if (hasLiveRaftNodeWithFrozenTimers(end))
+  if (hasLiveRaftNodeWithFrozenTimers(end)) {
+    const open = measureRaftRequests(run).unanswered.find(
+      ({ isBad, evidence }) => !isBad && evidence?.every((client) => isNodeUp(end, client)),
+    )
     return {
-      question: 'Which log do the servers agree on once their timers run?',
+      question: `${open ? `Does client ${open.evidence?.[0]} get a reply` : 'Which server leads'} once the timers run?`,
       label: 'Unfreeze timers',
+      measure: open?.id ?? 'leader',
       actions: [{ do: 'release' }],
     }
+  }
   if (end.networkPartition)
     return {
       question: 'Which server leads after the partition heals?',
       label: 'Heal the network',
+      measure: 'leader',
       actions: [{ do: 'heal' }],
     }
   if (down !== undefined)
     return {
       question: leader
-        ? `How does server ${down} catch up when it recovers?`
+        ? `Does server ${down} get every committed entry when it recovers?`
         : `Is a leader elected if server ${down} recovers?`,
       label: `Recover ${down}`,
+      measure: leader ? `log:${down}` : 'leader',
       actions: [{ do: 'recover', node: down }],
     }
   if (leader === undefined)
     return {
       question: 'Do longer, random timeouts let a candidate win?',
       label: 'Use longer timeouts',
+      measure: 'leader',
       config: { timeout_ms: 1000, spread_ms: 1000 },
     }
   return {
     question: `Which server takes over if leader ${leader[0]} crashes?`,
     label: `Crash ${leader[0]}`,
+    measure: 'leader',
     actions: [{ do: 'crash', node: leader[0] }],
   }
 }

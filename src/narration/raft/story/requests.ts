@@ -1,20 +1,23 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import {
-  latestMembershipKnownToServer,
-  type NamedRaftServer,
-  raftServersOf,
-  serversConnectedToMajority,
-} from '../../../protocols/raft/cluster.ts'
+import { addToCount } from '../../../engine/text/collections.ts'
+import { capitalize, formatCount } from '../../../engine/text/plural.ts'
+import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
-import type { RaftClientRequest, RaftRequestOutcome } from '../../../protocols/raft/state.ts'
-import { nodesInSentence } from '../../nodesInSentence.ts'
-import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
-import { formatServersReachedByLeader } from './elections.ts'
-import { type FinishedRaftRun, findLogIndicesOfRequest, findRaftEvents, type RaftServerStep } from './history.ts'
+import type {
+  RaftClientRequest,
+  RaftMessage,
+  RaftMessageOfKind,
+  RaftRequestOutcome,
+  RaftServerState,
+} from '../../../protocols/raft/state.ts'
+import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { Cause, ValueExplanation } from '../../story/labStory.ts'
+import { formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { type FinishedRaftRun, findLogIndicesOfRequest, findRaftEvents, type RaftValue } from './history.ts'
 
 const MAX_QUOTED_LENGTH = 12
 
@@ -30,15 +33,81 @@ export function nameRaftRequest({ operation }: OperationRecord): string {
 export const formatRaftReadResult = ({ operation }: OperationRecord): string =>
   shorten((operation.result as RaftRequestOutcome).value ?? 'NIL')
 
-export const isRaftRequestAnswered = ({ operation }: OperationRecord): boolean =>
+const isAnswered = ({ operation }: OperationRecord): boolean =>
   (operation.result as RaftRequestOutcome | undefined)?.status === 'ok'
 
-/** The time of the last reply to a client, or else of the last election. */
-export function findRaftCompletionMs(run: FinishedRaftRun): number | undefined {
-  const time_us =
-    run.recording.operationRecords.findLast(isRaftRequestAnswered)?.operation.returned_us ??
-    findRaftEvents(run, 'election').at(-1)?.time_us
-  return time_us === undefined ? undefined : Math.round(time_us / 1000)
+/** Returns the result and the duration of each request. */
+export function measureRaftRequests(run: FinishedRaftRun): {
+  unanswered: RaftValue[]
+  answered: RaftValue[]
+  durations: RaftValue[]
+} {
+  const requests = run.recording.operationRecords
+  const values: ReturnType<typeof measureRaftRequests> = { unanswered: [], answered: [], durations: [] }
+  const counts = new Map<string, number>()
+  for (const record of requests) {
+    const { node, description, invoked_us, returned_us = 0, result } = record.operation
+    const name = nameRaftRequest(record)
+    addToCount(counts, name)
+    const number = counts.get(name) === 1 ? '' : ` (${counts.get(name)})`
+    const request = run.recording.step(record.invokedStep)?.action ?? 0
+    const id = run.idOfAction(request)
+    const common = { id: `request:${id}`, label: capitalize(name) + number, request, isDetail: requests.length > 1 }
+    if (!isAnswered(record)) {
+      // Raft has not failed if the client is down, or if the scenario has frozen the timers before the reply.
+      const isBad = result !== undefined || (isNodeUp(run.end, node) && !run.end.state(node)?.isHeld)
+      const explain = (): ValueExplanation => ({
+        kind: 'requestUnanswered',
+        outcome: `Client ${node} gets no reply to its ${name}`,
+        mechanism: explainMissingReply(run, record),
+      })
+      values.unanswered.push({
+        ...common,
+        reading: textReading('No reply'),
+        isBad,
+        isDetail: false,
+        evidence: [node],
+        explain,
+      })
+      continue
+    }
+    const isRead = (description as RaftClientRequest).do === 'get'
+    const reading = textReading(isRead ? `Returns ${formatRaftReadResult(record)}` : 'Succeeds')
+    values.answered.push({ ...common, reading, explain: (causes) => explainReply(run, record, causes) })
+    const explain = (causes: readonly Cause<FinishedRaftRun>[]): ValueExplanation => ({
+      kind: 'requestAnswered',
+      outcome: `The ${name} takes ${formatOutcomeTime(returned_us - invoked_us)}${formatInsteadOf(causes)}`,
+    })
+    values.durations.push({
+      id: `duration:${id}`,
+      label: `Time for ${name}${number}`,
+      reading: timeReading(returned_us - invoked_us),
+      request,
+      isDetail: true,
+      // With frozen timers, a time shows only the pace of the scenario's script.
+      ...(!run.scenario.config.held && { explain }),
+    })
+  }
+  return values
+}
+
+/** Follows a request through its messages and the logs. `indexIn` returns 0 for a log that lacks its entry. */
+function traceRequest(run: FinishedRaftRun, { operation, invokedStep }: OperationRecord) {
+  const { recording } = run
+  const client = String(operation.node)
+  const isOfKind = ({ message }: MessageRecord, kind: RaftMessage['kind']) => (message as RaftMessage).kind === kind
+  const attempts = recording.messages.filter(({ from, sentStep, copyOf }) => {
+    const state = from === client && sentStep >= invokedStep && recording.stateAt(client, sentStep)
+    return state && state.role === 'client' && state.requests[0]?.operation === operation.id && copyOf === undefined
+  })
+  const seqOf = (record: MessageRecord | undefined) => (record?.message as { seq: number } | undefined)?.seq ?? -1
+  const seq = seqOf(attempts[0])
+  const reply = recording.messages.find((one) => one.to === client && isOfKind(one, 'reply') && seqOf(one) === seq)
+  const indexIn = (server: RaftServerState) => findLogIndicesOfRequest(server, { client, seq })[0] ?? 0
+  const commit = findRaftEvents(run, 'commit').find(
+    ({ after }) => indexIn(after) > 0 && indexIn(after) <= after.commitIndex,
+  )
+  return { attempts, reply, commit, indexIn }
 }
 
 const MEMBERSHIP_REASONS = {
@@ -47,139 +116,97 @@ const MEMBERSHIP_REASONS = {
   direct: 'a majority of the new members stored C(new), although a direct change is not always safe',
 }
 
-function indicesOfRequest({ recording }: FinishedRaftRun, request: OperationRecord, server: NamedRaftServer[1]) {
-  const { node } = request.operation
-  const seq = recording.operationRecords.filter((other) => other.operation.node === node).indexOf(request) + 1
-  return findLogIndicesOfRequest(server, { client: node as string, seq })
+function explainReply(
+  run: FinishedRaftRun,
+  request: OperationRecord,
+  causes: readonly Cause<FinishedRaftRun>[],
+): ValueExplanation {
+  const { config, without } = run.scenario
+  const asked = request.operation.description as RaftClientRequest
+  const replier = say`leader ${nodeInSentence(run.recording.step(request.returnedStep)?.from ?? '')}`
+  const explain = (predicate: string, mechanism: Sentence | undefined): ValueExplanation => ({
+    kind: 'requestAnswered',
+    outcome: `The ${nameRaftRequest(request)} ${predicate}`,
+    mechanism,
+  })
+  if (asked.do === 'put') return explain('is committed', explainCommit(run, request))
+  if (asked.do === 'change') {
+    const isNeeded = raftServersOf(run.end).some(([, server]) =>
+      logIncludingSnapshot(server).some(({ command }) => command.do === 'configure'),
+    )
+    return explain('succeeds', [
+      isNeeded ? MEMBERSHIP_REASONS[config.membership] : 'the cluster already has these members',
+    ])
+  }
+  // A change that has saved the read explains the reply, but not the value.
+  if (causes.some((cause) => cause.without?.isBad)) return explain('succeeds', say`${replier} reached a majority`)
+  const method = !config.readIndex
+    ? 'ordered it after all committed writes in the log'
+    : without?.includes('serve.confirm')
+      ? 'answered from its own state without asking a majority'
+      : 'answered only after a majority had confirmed its leadership'
+  return explain(
+    `returns ${formatRaftReadResult(request)}`,
+    explainIgnoredRetry(run, request) ?? say`${replier} ${method}`,
+  )
 }
 
-/** Returns the log index of a request's entry, or 0 if the server does not have it. */
-const indexOfRequest = (run: FinishedRaftRun, request: OperationRecord, server: NamedRaftServer[1]): number =>
-  indicesOfRequest(run, request, server)[0] ?? 0
-
-/** Explains why a log holds one request several times at the end of the run. */
-export function explainRepeatedRaftEntries(run: FinishedRaftRun, request: OperationRecord): Sentence | undefined {
-  for (const [name, server] of raftServersOf(run.end)) {
-    const { length } = indicesOfRequest(run, request, server)
-    if (length > 1 && server.role === 'leader')
-      return say`The log of ${nodeInSentence(name)} holds this request ${length} times, because the client kept retrying.`
+/** Finds the retry of an old write that would have replaced the value that a read returns. */
+function explainIgnoredRetry(run: FinishedRaftRun, read: OperationRecord): Sentence | undefined {
+  const { key } = read.operation.description as { key: string }
+  const { value } = read.operation.result as RaftRequestOutcome
+  for (const { fact, step } of run.facts('requestAccepted') ?? []) {
+    const { asked } = step.input as RaftMessageOfKind<'request'>
+    if (!fact.isDuplicate || step.index > read.invokedStep || asked.do !== 'put' || asked.key !== key) continue
+    if (asked.value !== value && new Map((step.after as RaftServerState).machine.values).get(key) === value)
+      return say`the leader recognized the retry of ${shorten(key)}=${shorten(asked.value)} as a duplicate and did not apply it again`
   }
   return undefined
 }
 
 /** Names the leader that committed a write. A leader commits an entry of an earlier term only indirectly (Figure 8). */
 function explainCommit(run: FinishedRaftRun, request: OperationRecord): Sentence | undefined {
-  for (const { node, after, index: step } of findRaftEvents(run, 'commit')) {
-    const index = indexOfRequest(run, request, after)
-    if (index === 0 || index > after.commitIndex) continue
-    const log = logIncludingSnapshot(after)
-    const hasHealed = run.recording.steps.slice(request.invokedStep, step).some(({ kind }) => kind === 'heal')
-    const when = hasHealed ? ' after the partition healed' : isNodeUp(run.end, node) ? '' : ' before it went down'
-    return log[index - 1]?.term !== after.currentTerm && log[after.commitIndex - 1]?.term === after.currentTerm
-      ? say`leader ${nodeInSentence(node)} had it in its log and stored a later entry of its own term on a majority`
-      : say`leader ${nodeInSentence(node)} stored it on a majority of the servers${when}`
-  }
-  return undefined
+  const { commit, indexIn } = traceRequest(run, request)
+  if (commit === undefined) return undefined
+  const { node, after } = commit
+  const log = logIncludingSnapshot(after)
+  return log[indexIn(after) - 1]?.term !== after.currentTerm && log[after.commitIndex - 1]?.term === after.currentTerm
+    ? say`leader ${nodeInSentence(node)} inherited it and stored a later entry of its own term on a majority`
+    : say`leader ${nodeInSentence(node)} stored it on a majority of the servers`
 }
 
-/** Says why the latest write that was committed before an election is still in the new leader's log. */
-export function explainSurvivingRaftWrite(run: FinishedRaftRun, election: RaftServerStep): Sentence | undefined {
-  const commit = findRaftEvents(run, 'commit').findLast(({ index }) => index < election.index)?.after
-  const write = run.recording.operationRecords.findLast((request) => {
-    const index = commit ? indexOfRequest(run, request, commit) : 0
-    const isWrite = (request.operation.description as RaftClientRequest).do === 'put'
-    return (
-      isWrite && index > 0 && index <= (commit?.commitIndex ?? 0) && indexOfRequest(run, request, election.after) > 0
-    )
-  })
-  return write && say`The ${nameRaftRequest(write)} survives, because a majority had stored it before the election.`
-}
-
-export function explainAnsweredRaftRequest(
-  run: FinishedRaftRun,
-  request: OperationRecord,
-  leader: NamedRaftServer,
-): Sentence {
-  const { config, without } = run.scenario
-  const name = nameRaftRequest(request)
+/** Says how far a request has come. */
+function explainMissingReply(run: FinishedRaftRun, request: OperationRecord): Sentence | undefined {
+  const { recording, end } = run
+  const { attempts, reply, commit, indexIn } = traceRequest(run, request)
+  if (attempts.length === 0) return say`the client never sent it`
+  if (reply && reply.sentStep > request.returnedStep)
+    return say`no leader could complete it before the client gave up, and ${nodeInSentence(reply.from)} did so only afterward`
+  if (reply)
+    return say`leader ${nodeInSentence(reply.from)} completed the request, but the client never received the reply`
   const asked = request.operation.description as RaftClientRequest
-  if (asked.do === 'change') {
-    const isNeeded = logIncludingSnapshot(leader[1]).some(({ command }) => command.do === 'configure')
-    return say`${changedValueInSentence(`The ${name} succeeds`)}, because ${isNeeded ? MEMBERSHIP_REASONS[config.membership] : 'the cluster already has these members'}.`
-  }
-  const replier = say`leader ${nodeInSentence(run.recording.step(request.returnedStep)?.from ?? leader[0])}`
-  if (asked.do === 'put')
-    return say`${changedValueInSentence(`The ${name} is committed`)}, because ${explainCommit(run, request) ?? say`${replier} stored it on a majority of the servers`}.`
-  const cause = !config.readIndex
-    ? 'ordered it after all committed writes in the log'
-    : without?.includes('serve.confirm')
-      ? 'answered from its own state without asking a majority'
-      : 'answered only after a majority had confirmed its leadership'
-  return say`${changedValueInSentence(`The ${name} returns ${formatRaftReadResult(request)}`)}, because ${replier} ${cause}.`
-}
-
-/** Returns the reason why a client has no reply although the cluster has a leader, and the fate of its write. */
-export function explainUnansweredRaftRequest(
-  run: FinishedRaftRun,
-  request: OperationRecord,
-  leader: NamedRaftServer,
-): [outcome: Sentence, fate: Sentence | undefined] {
-  const { end, recording } = run
-  const { node, result, description } = request.operation
-  const asked = description as RaftClientRequest
-  const [name, state] = leader
-  const findEntry = (server: NamedRaftServer[1]) => indexOfRequest(run, request, server)
-  const index = findEntry(state)
-  const isOverwritten = index === 0 && findRaftEvents(run, 'truncation').some(({ before }) => findEntry(before) > 0)
-  const missing =
-    asked.do === 'change'
-      ? asked.members.find(
-          (member) => !isNodeUp(end, member) || areSeparatedByPartition(end.networkPartition, name, member),
-        )
-      : undefined
-  const isHeld = end.state(node)?.isHeld
-  const oldLeader = findRaftEvents(run, 'append').find(({ after }) => index === 0 && findEntry(after) > 0)?.node
-  const lastFrame = recording.frame(Math.min(request.returnedStep, recording.length))
-  const connected = serversConnectedToMajority(lastFrame).map(([server]) => server)
-  // A client can crash while it waits for a reply that would not have come anyway.
-  const isCrashHarmless = run.experiments.some(
-    ({ change: { step }, matters }) => step?.kind === 'crash' && step.node === node && !matters,
+  if (commit && asked.do !== 'change') return say`leader ${nodeInSentence(commit.node)} committed it, but sent no reply`
+  const overwrite = findRaftEvents(run, 'truncation').findLast(
+    ({ before, after }) => indexIn(before) > 0 && indexIn(after) === 0,
   )
-  let cause: Sentence
-  if (isOverwritten && isHeld) cause = say`a later leader overwrote its entry before it was committed`
-  else if (!isNodeUp(end, node) && !isCrashHarmless) cause = say`the client has crashed`
-  else if (oldLeader && lastFrame.networkPartition && isNodeUp(lastFrame, oldLeader) && !connected.includes(oldLeader))
-    cause = say`the partition kept the old leader ${nodeInSentence(oldLeader)} from storing it on a majority`
-  else if (areSeparatedByPartition(end.networkPartition, node, name))
-    cause = say`the partition separates it from leader ${nodeInSentence(name)}`
-  else if (missing && !latestMembershipKnownToServer(end, state).members.includes(missing))
-    cause = say`the leader waits for the new server ${nodeInSentence(missing)} to catch up, but cannot reach it`
-  else if (result !== undefined)
-    cause =
-      connected.length > 0
-        ? say`it used up its retries before a leader’s reply reached it`
-        : say`it used up its retries while too few servers were reachable for a majority`
-  else if (!isHeld) cause = say`the run ends first`
-  else if (index > state.commitIndex) cause = say`the timers are frozen, so the leader does not replicate by itself`
-  else cause = say`the timers are frozen, so it does not retry`
-  const outcome = say`Client ${nodeInSentence(node)} ${wrongValueInSentence(`gets no reply to its ${nameRaftRequest(request)}`)}, because ${cause}.`
-  if (asked.do !== 'put' || (isOverwritten && isHeld)) return [outcome, undefined]
-  if (isOverwritten) {
-    const time = lastFrame.networkPartition && !end.networkPartition ? 'After the partition healed, ' : 'Then '
-    const keepers = raftServersOf(end).flatMap(([server, other]) => (findEntry(other) > 0 ? server : []))
-    const exception = keepers.length > 0 ? say`, except on ${nodesInSentence(keepers)}` : ''
-    const hasSteppedDown = oldLeader && end.state(oldLeader)?.role === 'follower'
-    const stepDown = hasSteppedDown ? say`${nodeInSentence(oldLeader)} stepped down and ` : ''
+  if (overwrite?.from) return say`leader ${nodeInSentence(overwrite.from)} overwrote the uncommitted entry`
+  const servers = raftServersOf(end)
+  const holders = servers.filter(([, server]) => indexIn(server) > 0).length
+  const tooOld = run
+    .facts('replicasCounted')
+    ?.findLast(({ fact, step }) => fact.isOnMajority && fact.index === indexIn(step.after as RaftServerState))
+    ?.step.node
+  if (tooOld && asked.do !== 'change')
+    return say`the entry is from an older term, so leader ${nodeInSentence(tooOld)} could not commit it by counting replicas`
+  if (holders > 0 && asked.do !== 'change')
+    return say`the entry is on ${holders} of ${servers.length} servers, and no leader has acks from a majority`
+  const accepted = attempts.findLast(({ lost, endStep }) => !lost && recording.step(endStep)?.before?.role === 'leader')
+  if (!accepted)
     return [
-      outcome,
-      say`${time}${stepDown}the new leader ${nodeInSentence(name)} overwrote the uncommitted entry${exception}.`,
+      attempts.length === 1
+        ? 'the request reached no leader'
+        : `none of its ${attempts.length} attempts reached a leader`,
     ]
-  }
-  if (index === 0) return [outcome, say`The log of leader ${nodeInSentence(name)} does not contain this write.`]
-  return [
-    outcome,
-    index <= state.commitIndex
-      ? say`The write is committed anyway, because a majority stored it.`
-      : say`Leader ${nodeInSentence(name)} reaches ${formatServersReachedByLeader(run, leader)}, but has not committed entry ${index} yet.`,
-  ]
+  if (asked.do === 'put') return undefined
+  return say`leader ${nodeInSentence(accepted.to)} received the request, but did not ${asked.do === 'get' ? 'get the confirmation of a majority' : 'commit the new configuration'}`
 }

@@ -3,8 +3,7 @@ import { isViolation } from '../../../engine/run/violations.ts'
 import { raftProperties } from '../../../protocols/raft/properties.ts'
 import type { RaftServerState } from '../../../protocols/raft/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
-import { say, wrongValueInSentence } from '../../sentence.ts'
-import type { StoryStep } from '../../story/labStory.ts'
+import { say } from '../../sentence.ts'
 import type { FinishedRaftRun } from './history.ts'
 import { formatRaftReadResult, nameRaftRequest } from './requests.ts'
 
@@ -20,7 +19,7 @@ const SAFETY_RULES: Readonly<Record<string, readonly [effect: string, risk: stri
   ],
   'vote.complete': ['servers vote without comparing logs', LOST_ENTRY, 'LeaderCompleteness'],
   'vote.once': ['a server may vote twice in one term', TWO_LEADERS, 'ElectionSafety'],
-  'restart.vote': ['a server forgets its vote when it restarts', TWO_LEADERS, 'ElectionSafety'],
+  'restart.vote': ['a server does not store its vote on disk', TWO_LEADERS, 'ElectionSafety'],
   'append.match': [
     'followers accept entries without checking the previous entry',
     'logs can diverge',
@@ -59,10 +58,15 @@ export function listRaftSafetyGaps({ scenario: { config, without = [], actions }
   })
 }
 
-/**
- * Returns the first violation of a safety invariant as a key step. Two leaders in a term outweigh earlier violations.
- */
-export function findRaftViolation(run: FinishedRaftRun): StoryStep | undefined {
+interface RaftViolation {
+  readonly step: number
+  readonly title: string
+  readonly event: Sentence
+  readonly cause: string
+}
+
+/** Returns the first violation of a safety invariant. Two leaders in a term outweigh earlier violations. */
+export function findRaftViolation(run: FinishedRaftRun): RaftViolation | undefined {
   const { recording, end } = run
   const { properties } = raftProperties
   const electionSafety = properties.findIndex(({ name }) => name === 'ElectionSafety')
@@ -80,12 +84,8 @@ export function findRaftViolation(run: FinishedRaftRun): StoryStep | undefined {
         : gap && !other
           ? gap.effect
           : 'several safety rules are disabled'
-    const outcome = describeViolation(run, step, property.name, (verdicts[position]?.where ?? []) as string[])
-    return {
-      step,
-      label: 'Violation',
-      headline: say`${wrongValueInSentence(`${property.label} is violated`)}: ${outcome}, because ${cause}.`,
-    }
+    const event = describeViolation(run, step, property.name, (verdicts[position]?.where ?? []) as string[])
+    return { step, title: `${property.label} is violated`, event, cause }
   }
   return undefined
 }
@@ -95,7 +95,7 @@ function describeViolation({ recording }: FinishedRaftRun, step: number, name: s
   const term = (recording.stateAt(where[0] ?? '', step) as RaftServerState | undefined)?.currentTerm ?? 0
   const read = recording.operationRecords.find(({ returnedStep }) => returnedStep === step)
   if (name === 'ElectionSafety') return say`${servers} win the same term`
-  if (name === 'LeaderCompleteness') return say`${servers} leads term ${term} without a committed entry`
+  if (name === 'LeaderCompleteness') return say`${servers} leads term ${term} but lacks a committed entry`
   if (name === 'LogMatching') return say`two logs share an entry but differ before it`
   if (name === 'StateMachineSafety') return say`servers apply different entries at the same index`
   if (name === 'LeaderAppendOnly') return say`leader ${servers} overwrites its own log`

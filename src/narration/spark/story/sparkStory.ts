@@ -8,31 +8,24 @@ import { sumOfField, sumOverItems } from '../../../protocols/collections.ts'
 import { withoutCacheCalls } from '../../../protocols/spark/config.ts'
 import type { SparkMessage } from '../../../protocols/spark/messages.ts'
 import { partitionAndShuffleFileStatusesOf } from '../../../protocols/spark/partitionStatus.ts'
-import { sparkResultOf } from '../../../protocols/spark/result.ts'
 import { rddBlockId, sparkDriverOf } from '../../../protocols/spark/state.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../../sentence.ts'
-import {
-  createJobOutcome,
-  explainSilenceOfNode,
-  findJobEnd,
-  formatJobEnd,
-  formatJobSeconds,
-  suggestRemedyForJob,
-} from '../../story/jobFaults.ts'
+import { explainSilenceOfNode, hasFaultInScript, suggestRemedyForJob } from '../../story/jobFaults.ts'
 import type { LabStory, StoryStep } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
 import { findRecomputedPartitions } from '../executorSentences.ts'
 import { formatCacheAndShuffleFileCounts } from '../phrases.ts'
 import { findStuckSparkWork } from '../stuckWork.ts'
-import {
-  concludeSparkRun,
-  describeSparkResult,
-  type FinishedSparkRun,
-  SPARK_RECOVERIES,
-  subjectsOfRdd,
-  summarizeSparkTasks,
-} from './sparkConclusion.ts'
+import { measureOutcomeOfSparkRun } from './sparkOutcome.ts'
+import { type FinishedSparkRun, subjectsOfRdd } from './sparkSummary.ts'
+
+/** How Spark recovers from a lost message, by the kinds of message. */
+const SPARK_RECOVERIES = {
+  taskFinished: 'the driver asks again for a result that is late',
+  launchTask: 'the driver sends a task again if its result is late, and the executor runs it only once',
+  'fetchBlocks|blocks': 'an executor repeats its fetch request after a timeout',
+}
 
 /** How many milestones of each kind become key steps. */
 const KEY_STEP_COUNTS = {
@@ -91,7 +84,7 @@ function describeExecutorLoss(run: FinishedSparkRun, executor: string, step: num
   const data = formatCacheAndShuffleFileCounts(cachedPartitions, shuffleFiles)
   const observer = hasFetchFailed ? run.recording.step(step)?.from : undefined
   const symptom = hasFetchFailed ? 'A task cannot fetch its input' : 'The driver no longer hears'
-  return say`${symptom} from ${executor}, because ${explainSilenceOfNode(run, executor, [observer ?? 'driver'], step).says}. The driver marks ${executor} lost${data ? `, and with it ${data}` : ', but knows of no data on it'}.`
+  return say`${symptom} from ${executor}, because ${explainSilenceOfNode(run, executor, observer ?? 'driver', step)}. The driver marks ${executor} lost${data ? `, and with it ${data}` : ', but knows of no data on it'}.`
 }
 
 function describeMilestone(run: FinishedSparkRun, { kind, args, step, label }: RecordedMilestone): StoryStep[] {
@@ -133,45 +126,22 @@ export const sparkStory: LabStory<FinishedSparkRun> = {
       .flatMap((milestone) => describeMilestone(run, milestone)),
     ...describeRepeatedMessage(run),
   ],
-  conclude: concludeSparkRun,
-  outcome(run) {
-    const { status, failure, tasks, bytes_read, bytes_shuffled } = sparkResultOf(run.end)
-    if (failure) return [{ id: 'status', says: `the program fails, because ${failure}` }]
-    if (status !== 'done')
-      return [{ id: 'status', says: `the program does not ${status === 'idle' ? 'start' : 'finish'}` }]
-    return [
-      { id: 'status', says: 'the program finishes' },
-      { id: 'result', says: `the ${describeSparkResult(run)}` },
-      createJobOutcome('time', 'the program ends after', formatJobEnd(run)),
-      createJobOutcome('tasks', 'the driver launches', formatCount(tasks.length, 'task')),
-      createJobOutcome('read', 'the tasks read', formatCount(bytes_read, 'byte')),
-      createJobOutcome('shuffled', 'the tasks shuffle', formatCount(bytes_shuffled, 'byte')),
-    ]
-  },
-  measure(run) {
-    const { status, tasks, bytes_read, bytes_shuffled } = sparkResultOf(run.end)
-    const { restored } = summarizeSparkTasks(run)
-    const isDone = status === 'done'
-    return [
-      {
-        label: 'Running time',
-        value: isDone ? formatJobSeconds(findJobEnd(run)?.time_us ?? run.end.now_us) : 'Unfinished',
-        isBad: !isDone,
-      },
-      { label: 'Tasks launched', value: String(tasks.length), evidence: restored.map(({ executor }) => executor) },
-      { label: 'Read from the file', value: formatCount(bytes_read, 'byte') },
-      { label: 'Shuffled', value: formatCount(bytes_shuffled, 'byte') },
-    ]
-  },
-  suggest({ end, changes, scenario: { config } }) {
-    const remedy = suggestRemedyForJob(findStuckSparkWork(end))
-    if (remedy) return remedy
-    // The conclusion would explain the user's fault again, instead of the effect of the cache.
-    if (changes.length > 0) return undefined
+  outcome: measureOutcomeOfSparkRun,
+  workloadSettings: ['program', 'input', 'files', 'recording'],
+  suggest(run) {
+    const { config } = run.scenario
+    const remedy = suggestRemedyForJob(findStuckSparkWork(run.end), 'program')
+    // After a fault, the conclusion would explain that fault again, instead of the effect of the cache.
+    if (remedy || hasFaultInScript(run)) return remedy
     const program = withoutCacheCalls(config.program)
     // A recording holds only the run of the unchanged program.
     return program === config.program || config.recording
       ? undefined
-      : { question: 'How much work does Spark repeat without the cache?', label: 'Remove cache()', config: { program } }
+      : {
+          question: 'How much work does Spark repeat without the cache?',
+          label: 'Remove cache()',
+          measure: 'program',
+          config: { program },
+        }
   },
 }

@@ -1,21 +1,19 @@
 import type { Recording } from '../../../engine/record/recording.ts'
+import { findUnderReplicatedBlocks } from '../../../protocols/hdfs/checks/invariants.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/constants.ts'
+import { isMachineName, STORE_CLIENT_ADDRESS } from '../../../protocols/stack/addresses.ts'
 import {
   getMapReduceClusterInStack,
-  liveMachinesInRingOrder,
+  isMachineUp,
+  machineNamesInWorld,
   wordCountsWrittenToStore,
 } from '../../../protocols/stack/layers.ts'
-import { withCrashedSenderCaveat } from '../../hdfs/story/crashedSender.ts'
+import { listCrashedSenderKeySteps } from '../../hdfs/story/crashedSender.ts'
+import { nodeNounPhrase } from '../../stepSentence.ts'
 import type { LabStory } from '../../story/labStory.ts'
 import { createStartStep } from '../../story/storyParts.ts'
-import {
-  concludeStackRun,
-  describeOutcomeOfStack,
-  type FinishedStackRun,
-  listCrashedMachines,
-  listRepeatedTasks,
-  listWordsOnLiveMachines,
-} from './concludeStackRun.ts'
+import { measureStackOutcome } from './stackOutcome.ts'
+import type { FinishedStackRun } from './stackRun.ts'
 
 /**
  * The label and headline of each crash, and of the first milestone of other kinds. `#` stands for the milestone's
@@ -58,17 +56,24 @@ const KEY_STEPS_BY_MILESTONE: Readonly<Record<string, readonly [label: string, h
   ],
 }
 
+/** The namenode reports full replication even if it has not yet detected another crash. */
+const isFullyReplicatedAt = (recording: Recording, step: number): boolean =>
+  findUnderReplicatedBlocks(getMapReduceClusterInStack(recording.frame(step)))?.length === 0
+
 /** Mesos and HDFS both have a milestone `markDead`, so these get a kind for each layer. */
 const listMilestones = (recording: Recording) =>
-  recording.milestones.map((milestone) =>
-    milestone.kind === 'markDead'
-      ? { ...milestone, kind: recording.step(milestone.step)?.node === NAMENODE ? 'datanodeDead' : 'agentDead' }
-      : milestone,
-  )
+  recording.milestones
+    .filter(({ kind, step }) => kind !== 'fullyReplicated' || isFullyReplicatedAt(recording, step))
+    .map((milestone) =>
+      milestone.kind === 'markDead'
+        ? { ...milestone, kind: recording.step(milestone.step)?.node === NAMENODE ? 'datanodeDead' : 'agentDead' }
+        : milestone,
+    )
 
 export const stackStory: LabStory<FinishedStackRun> = {
-  conclude: (run) => withCrashedSenderCaveat(concludeStackRun(run), run.recording),
-  outcome: describeOutcomeOfStack,
+  outcome: measureStackOutcome,
+  nameNode: (node) =>
+    isMachineName(node) ? [String(node)] : node === STORE_CLIENT_ADDRESS ? ['the store client'] : nodeNounPhrase(node),
   keySteps: ({ recording }) => [
     createStartStep(['Five layers share the same machines, so the crash of one machine affects all of them.']),
     ...listMilestones(recording).flatMap(({ kind, args, step }, i, all) => {
@@ -76,29 +81,32 @@ export const stackStory: LabStory<FinishedStackRun> = {
       const isShown = kind === 'crashMachine' || all.findIndex((other) => other.kind === kind) === i
       return texts && isShown ? { step, label: texts[0] as string, headline: texts.slice(1) } : []
     }),
+    ...listCrashedSenderKeySteps(recording),
   ],
-  measure: (run) => [
-    { label: 'Counts available', value: `${listWordsOnLiveMachines(run).length}` },
-    { label: 'Tasks run again', value: `${listRepeatedTasks(run).length}` },
-    { label: 'Machines running', value: `${liveMachinesInRingOrder(run.end).length}` },
-  ],
-  suggest(run) {
-    const [down] = listCrashedMachines(run)
+  suggest({ end }) {
+    const down = machineNamesInWorld(end).find((name) => !isMachineUp(end, name))
     if (down !== undefined)
       return {
-        question:
-          wordCountsWrittenToStore(run.end).size > 0
-            ? `How many replicas does each count have after ${down} comes back?`
-            : `Does the job produce its counts after ${down} comes back?`,
+        ...(wordCountsWrittenToStore(end).size > 0 || getMapReduceClusterInStack(end).client.phase === 'idle'
+          ? { question: `Which layers use ${down} again when it comes back?`, measure: `machine:${down}` }
+          : { question: `Does the job finish after ${down} comes back?`, measure: 'job' }),
         label: `Recover ${down}`,
         actions: [{ do: 'recover', node: down }],
       }
-    return getMapReduceClusterInStack(run.end).client.phase === 'idle'
-      ? { question: 'How does a job use the five layers?', label: 'Submit the job', actions: [{ do: 'submit' }] }
-      : {
-          question: 'Do the counts survive the crash of a machine?',
-          label: 'Crash w1',
-          actions: [{ do: 'crash', node: 'w1' }],
-        }
+    const { phase } = getMapReduceClusterInStack(end).client
+    if (phase === 'idle')
+      return {
+        question: 'How does a job use the five layers?',
+        measure: 'counts',
+        label: 'Submit the job',
+        actions: [{ do: 'submit' }],
+      }
+    if (phase !== 'done') return undefined
+    return {
+      question: 'Do the counts survive the crash of a machine?',
+      measure: 'counts',
+      label: 'Crash w1',
+      actions: [{ do: 'crash', node: 'w1' }],
+    }
   },
 }

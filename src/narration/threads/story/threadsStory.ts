@@ -2,44 +2,72 @@ import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { ThreadsConfig } from '../../../protocols/threads/config.ts'
 import { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
-import { nodeInSentence, say } from '../../sentence.ts'
-import type { LabStory, OutcomePart, RunMeasure, StoryStep, SuggestedChange } from '../../story/labStory.ts'
+import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
+import { nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
+import type { LabStory, StoryStep, StoryValue, SuggestedChange } from '../../story/labStory.ts'
+import { countReading, textReading } from '../../story/outcome.ts'
 import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
 import { describeMemoryAccess } from '../memoryAccessText.ts'
-import { formatThreadsOutcome } from '../outcomeText.ts'
 import {
   CORRECT_THREAD_VARIANTS,
-  concludeThreadsRun,
-  describeThreadsResult,
-  describeThreadViolation,
+  describeThreadsEnding,
+  explainThreadBlocking,
+  explainThreadViolation,
   type FinishedThreadsRun,
-} from './conclusion.ts'
+} from './ending.ts'
 
 export const threadsStory: LabStory<FinishedThreadsRun> = {
   keySteps,
-  outcome: describeOutcome,
-  conclude: concludeThreadsRun,
-  nameNode: (node) => say`thread ${nodeInSentence(node)}`,
-  measure,
+  outcome: measureThreadsOutcome,
+  workloadActions: ['run', 'chance'],
+  nameNode: (node) => (node === SHARED_MEMORY_ADDRESS ? ['the shared memory'] : say`thread ${nodeInSentence(node)}`),
   suggest,
 }
 
-function describeOutcome({ end }: FinishedThreadsRun): OutcomePart[] {
-  const { outcome, threads, memory } = new ThreadsSnapshot(end)
+function measureThreadsOutcome(
+  { end }: FinishedThreadsRun,
+  invariants: readonly StoryValue<FinishedThreadsRun>[],
+): StoryValue<FinishedThreadsRun>[] {
+  const snapshot = new ThreadsSnapshot(end)
+  const { threads, blockedForever, violators, memory } = snapshot
   const { program, variant, without } = memory.setup
-  const finished = String(threads.filter(({ state }) => state.phase === 'done').length)
-  const parts: OutcomePart[] = [
-    { id: 'result', says: outcome ? describeThreadsResult(outcome) : 'the program does not finish' },
-    { id: 'finished', says: `the number of finished threads is ${finished}`, value: finished },
-  ]
-  if (program === 'counter') {
-    const value = String(memory.cells.counter?.value)
-    parts.push({ id: 'counter', says: `the counter ends at ${value}`, value })
-  }
-  if (outcome === undefined || outcome.isWrong || outcome.kind === 'threadKilled') return parts
+  const { reading, isBad } = describeThreadsEnding(snapshot)
   const isCorrect = variant === CORRECT_THREAD_VARIANTS[program][0] && without.length === 0
-  const says = `a correct result is ${isCorrect ? 'guaranteed in every interleaving' : 'not guaranteed'}`
-  return [...parts, { id: 'guarantee', says }]
+  const finished = threads.filter(({ state }) => state.phase === 'done')
+  return [
+    {
+      id: 'result',
+      label: 'Result',
+      reading: textReading(reading),
+      isBad,
+      evidence: violators,
+      explain(causes) {
+        const isCausedByDisabledLine = causes.some(({ change }) => change.settings?.includes('without'))
+        return describeThreadsEnding(snapshot, isCausedByDisabledLine)
+      },
+    },
+    ...(program === 'counter'
+      ? [{ id: 'counter', label: 'Counter', reading: countReading(Number(memory.cells.counter?.value)) }]
+      : []),
+    { id: 'finished', label: 'Threads finished', reading: countReading(finished.length, threads.length) },
+    {
+      id: 'blocked',
+      label: 'Threads blocked forever',
+      reading: countReading(blockedForever.length),
+      isBad: blockedForever.length > 0,
+      isDetail: true,
+      evidence: blockedForever,
+      explain: blockedForever.length > 0 && violators.length > 0 ? () => explainThreadBlocking(snapshot) : undefined,
+    },
+    {
+      id: 'guarantee',
+      label: 'Other interleavings',
+      reading: textReading(isCorrect ? 'All correct' : 'No guarantee'),
+      isDetail: true,
+    },
+    // The result already tells every failure, and gives its mechanism.
+    ...invariants.map((value) => ({ ...value, explain: undefined })),
+  ]
 }
 
 function keySteps(run: FinishedThreadsRun): StoryStep[] {
@@ -57,7 +85,7 @@ function keySteps(run: FinishedThreadsRun): StoryStep[] {
     },
   )
   const violationStep = run.facts('violationCaused')?.[0]?.step.index
-  const violation = violationStep && describeThreadViolation(new ThreadsSnapshot(recording.frame(violationStep)))
+  const violation = violationStep && explainThreadViolation(new ThreadsSnapshot(recording.frame(violationStep)))
   const accesses = (run.facts('accessAnswered') ?? []).filter(({ step }) => step.index >= stepOfFirstChange(run))
   const blocks = accesses.filter(({ fact }) => fact.answer.waits)
   const chosen = violationStep
@@ -67,7 +95,15 @@ function keySteps(run: FinishedThreadsRun): StoryStep[] {
     createStartStep(
       say`The program has ${formatCount(threads.length, 'thread')}. The scheduler can switch between them after any line, so many interleavings are possible.`,
     ),
-    ...(violation ? [{ step: violationStep, label: 'Error', headline: violation }] : []),
+    ...(violation
+      ? [
+          {
+            step: violationStep,
+            label: 'Error',
+            headline: say`${wrongValueInSentence(violation.outcome)}, because ${violation.mechanism}.`,
+          },
+        ]
+      : []),
     ...scheduled,
     ...chosen.filter(isNotUndefined).map(({ fact, step }) => {
       const thread = step.node as string
@@ -80,26 +116,6 @@ function keySteps(run: FinishedThreadsRun): StoryStep[] {
   ]
 }
 
-function measure({ end }: FinishedThreadsRun): RunMeasure[] {
-  const { outcome, threads, blockedForever, violators } = new ThreadsSnapshot(end)
-  const finished = threads.filter(({ state }) => state.phase === 'done')
-  return [
-    {
-      label: 'Result',
-      value: outcome ? formatThreadsOutcome(outcome) : 'not finished',
-      isBad: outcome?.isWrong,
-      evidence: violators,
-    },
-    {
-      label: 'Threads blocked forever',
-      value: String(blockedForever.length),
-      isBad: blockedForever.length > 0,
-      evidence: blockedForever,
-    },
-    { label: 'Threads finished', value: `${finished.length} of ${threads.length}` },
-  ]
-}
-
 function suggest({ end }: FinishedThreadsRun): SuggestedChange<ThreadsConfig> | undefined {
   const { ready, memory, code, killed } = new ThreadsSnapshot(end)
   const { program, variant } = memory.setup
@@ -107,6 +123,7 @@ function suggest({ end }: FinishedThreadsRun): SuggestedChange<ThreadsConfig> | 
     return {
       question: 'How does the program end if the scheduler chooses?',
       label: 'Run at random',
+      measure: 'result',
       actions: [{ do: 'chance' }],
     }
   const [correct] = CORRECT_THREAD_VARIANTS[program]
@@ -115,6 +132,7 @@ function suggest({ end }: FinishedThreadsRun): SuggestedChange<ThreadsConfig> | 
   return {
     question: `How does the run end with the variant “${code.program.variants[other]}”?`,
     label: 'Switch the variant',
+    measure: 'result',
     config: { variant: other },
   }
 }

@@ -1,10 +1,13 @@
+import { least } from 'd3-array'
+import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
-import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
-import { SLOW_REPLY_THRESHOLD_ms } from '../../../protocols/tiers/latencies.ts'
+import { addToCount } from '../../../engine/text/collections.ts'
+import { capitalize, formatCount } from '../../../engine/text/plural.ts'
+import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import {
+  BACKGROUND_JOBS_NODE,
   DATABASE_NODE,
   getShardReplicas,
   INDEX_NODE,
@@ -14,77 +17,187 @@ import {
 } from '../../../protocols/tiers/names.ts'
 import { getWebTiersRequest } from '../../../protocols/tiers/properties.ts'
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
-import { identifyRequestByAction } from '../../causes/requestEvidence.ts'
-import type { OutcomePart } from '../../story/labStory.ts'
-import { explainWebRequest, explainWebTiersMessageFault, type FinishedWebTiersRun } from './requests.ts'
+import { doesChangeHitMessage } from '../../causes/faultTargets.ts'
+import { say } from '../../sentence.ts'
+import type { Cause, StoryValue, ValueExplanation } from '../../story/labStory.ts'
+import { countReading, textReading, timeReading } from '../../story/outcome.ts'
+import { measureWebTiersLoad } from './load.ts'
+import { explainWebRequests, type FinishedWebTiersRun } from './requests.ts'
 
-/** A replica's reply time is random, and any change shifts the random numbers. Each range absorbs that noise. */
-function formatLatencyRange(latency_ms: number): string {
-  const limit = [10, 50, SLOW_REPLY_THRESHOLD_ms].find((limit) => latency_ms < limit)
-  return limit ? `less than ${limit} ms` : `about ${Math.round(latency_ms / 100) * 100} ms`
+type Value = StoryValue<FinishedWebTiersRun>
+
+export function measureWebTiersOutcome(run: FinishedWebTiersRun, invariants: readonly Value[]): Value[] {
+  const { results, durations } = measureRequests(run)
+  const noRequests: Value = {
+    id: 'requests',
+    label: 'Requests',
+    reading: countReading(0),
+    explain: () => ({ kind: 'noRequests', outcome: 'No user has requested a page yet' }),
+  }
+  // A warning about later requests must not read as a failure of this run.
+  const preface = results.length > 0 && !results.some(({ isBad }) => isBad) ? 'every request has succeeded, but ' : ''
+  return [
+    // The figure shows the latest request, so it comes first.
+    ...(results.length > 0 ? results.toReversed() : [noRequests]),
+    ...measureRebuild(run),
+    ...measureAvailability(run, preface),
+    measureReplicas(run, preface),
+    ...durations,
+    ...measureWebTiersLoad(run),
+    // Each violation is also the result of a request, which tells it better.
+    ...invariants.map(({ explain: _explain, ...row }) => row),
+  ]
 }
 
-export function describeWebRequestOutcome(run: FinishedWebTiersRun, request: OperationRecord): OutcomePart {
-  const { operation, invokedStep } = request
-  const { kind, outcome } = explainWebRequest(run, request)
-  const id = identifyRequestByAction(run, run.recording.step(invokedStep)?.action ?? 0)
-  const otherwise = `user ${operation.node} sends one ${getWebTiersRequest(operation).do} fewer`
-  const says = outcome.replace('User', 'user')
-  if (kind === 'unanswered' || kind === 'stale' || kind === 'incomplete') return { id, says, otherwise }
-  const latency_ms = Math.round(getRequestLatency_ms(operation) ?? 0)
-  const value = kind === 'delayed' || kind === 'secondTier' ? `${latency_ms} ms` : formatLatencyRange(latency_ms)
-  return { id, says: says.replace(/after \d+ ms$/, `in ${value}`), value, otherwise }
+function measureRequests(run: FinishedWebTiersRun): { results: Value[]; durations: Value[] } {
+  const values: ReturnType<typeof measureRequests> = { results: [], durations: [] }
+  const requests = explainWebRequests(run)
+  const counts = new Map<string, number>()
+  for (const { id, action, record, kind, summary, outcome, success, mechanism, isBad, messages } of requests) {
+    const { node } = record.operation
+    const name = `${getWebTiersRequest(record.operation).do === 'update' ? 'Update' : 'Read'} by ${node}`
+    addToCount(counts, name)
+    const label = counts.get(name) === 1 ? name : `${name} (${counts.get(name)})`
+    const isLast = record === requests.at(-1)?.record
+    values.results.push({
+      id,
+      label,
+      reading: textReading(summary),
+      isBad,
+      isDetail: requests.length > 2 && !isLast,
+      request: action,
+      evidence: isBad ? [node] : [],
+      explain(causes) {
+        const moment = findMoment(run, record)
+        const lost = messages.findLast(
+          (one) => one.lost && causes.some(({ change }) => doesChangeHitMessage(run, change, one)),
+        )
+        // A change that has saved the request explains its success, but not its time.
+        const isSaved = causes.length > 0 && causes.every(({ without }) => without?.isBad)
+        return {
+          kind,
+          outcome: (isSaved && success) || outcome + (success ? formatOtherLatency(id, causes) : ''),
+          mechanism,
+          moment,
+          lostMessage: moment || isLast ? lost?.id : undefined,
+        }
+      },
+    })
+    const latency_ms = getRequestLatency_ms(record.operation)
+    if (latency_ms === null) continue
+    const reading = timeReading(latency_ms * 1000)
+    values.durations.push({
+      id: `duration:${id}`,
+      label: `Time for ${label.replace(/^./, (first) => first.toLowerCase())}`,
+      reading,
+      request: action,
+      isDetail: !isLast,
+    })
+  }
+  return values
 }
 
-/** A hedged request can hide a fault in the latency's noise, but a conclusion still names that fault as the reason. */
-function describeHedging(run: FinishedWebTiersRun, request: OperationRecord): OutcomePart[] {
-  const { kind, faults } = explainWebRequest(run, request)
-  if (kind !== 'hedged' || faults[0] === undefined) return []
-  const user = `user ${request.operation.node}`
-  const says = `${user} needs a hedged request, because ${sentenceToText(explainWebTiersMessageFault(faults[0]))}`
-  const id = `${describeWebRequestOutcome(run, request).id} hedged`
-  return [{ id, says, otherwise: `${user} needs no hedged request` }]
+function formatOtherLatency(id: string, [cause, ...others]: readonly Cause<FinishedWebTiersRun>[]): string {
+  if (cause === undefined || others.some(({ repeated }) => repeated !== cause.repeated)) return ''
+  const other = explainWebRequests(cause.repeated).find((request) => request.id === id && !request.isBad)
+  return other ? ` instead of ${Math.round(getRequestLatency_ms(other.record.operation) ?? 0)} ms` : ''
 }
 
-const isMissing = ({ end }: FinishedWebTiersRun, node: string) =>
+/** The figure shows only the latest request, so it goes back to the end of an earlier one. */
+function findMoment(
+  { recording }: FinishedWebTiersRun,
+  { invokedStep, returnedStep, operation }: OperationRecord,
+): ValueExplanation['moment'] {
+  const next = recording.operationRecords.find((later) => later.invokedStep > invokedStep)
+  // A request that overlaps the next one is never shown with its reply.
+  if (next === undefined || (operation.result !== undefined && returnedStep > next.invokedStep)) return undefined
+  return {
+    step: Math.min(returnedStep, next.invokedStep - 1),
+    subject: `the ${getWebTiersRequest(operation).do} of user ${operation.node}`,
+  }
+}
+
+function measureRebuild({ scenario, recording }: FinishedWebTiersRun): Value[] {
+  const request = scenario.actions.findLastIndex((action) => action.do === 'rebuild')
+  const start = recording.steps.find(({ action }) => action === request)
+  if (start === undefined) return []
+  const hasArrived = (kind: WebTiersMessage['kind']) =>
+    recording.messages.some(
+      ({ message, sentStep, endStep, lost }) =>
+        (message as WebTiersMessage).kind === kind && sentStep >= start.index && !lost && endStep < Infinity,
+    )
+  const isDone = hasArrived('publish')
+  const explain = (): ValueExplanation => ({
+    kind: isDone ? 'indexRebuilt' : 'indexNotRebuilt',
+    outcome: `The index is ${isDone ? '' : 'not '}rebuilt`,
+    mechanism: isDone
+      ? say`the background job scanned the database and published a new index`
+      : hasArrived('table')
+        ? say`the result of the background job never reached the index`
+        : say`the background job never received the table from the database`,
+  })
+  const reading = textReading(isDone ? 'Finished' : 'Not finished')
+  return [
+    {
+      id: 'rebuild',
+      label: 'Index rebuild',
+      reading,
+      isBad: !isDone,
+      isDetail: true,
+      request,
+      evidence: [BACKGROUND_JOBS_NODE],
+      explain,
+    },
+  ]
+}
+
+const isMissing = ({ end }: FinishedWebTiersRun, node: Address): boolean =>
   isNodeCrashed(end, node) || areSeparatedByPartition(end.networkPartition, node, LOAD_BALANCER_NODE)
 
+const isLoadBalancerIsolated = ({ end }: FinishedWebTiersRun): boolean =>
+  WEB_SERVER_NODES.every((node) => areSeparatedByPartition(end.networkPartition, node, LOAD_BALANCER_NODE))
+
 /** The nodes that no other node replaces, and the work that needs them. */
-const WORK_BY_NODE: readonly (readonly [node: string, work: string])[] = [
-  [LOAD_BALANCER_NODE, 'new requests'],
-  ...WEB_SERVER_NODES.map((node) => [node, `the requests that the load balancer sends to ${node}`] as const),
-  [DATABASE_NODE, 'updates and cache misses'],
-  [INDEX_NODE, 'cache misses'],
+const WORK_BY_NODE: readonly (readonly [node: string, label: string, work: string])[] = [
+  [LOAD_BALANCER_NODE, 'Load balancer', 'new requests'],
+  ...WEB_SERVER_NODES.map((node) => [node, `Web server ${node}`, `new requests that go to ${node}`] as const),
+  [DATABASE_NODE, 'Database', 'new updates and cache misses'],
+  [INDEX_NODE, 'Index', 'new cache misses'],
 ]
 
-/** Returns the nodes that are down or cut off at the end, with the work that would fail. */
-export const listMissingWebTiersNodes = (run: FinishedWebTiersRun): typeof WORK_BY_NODE =>
-  WORK_BY_NODE.filter(([node]) => isMissing(run, node))
+const measureAvailability = (run: FinishedWebTiersRun, preface: string): Value[] =>
+  WORK_BY_NODE.map(([node, label, work]) => {
+    const isBad = isMissing(run, node) || (node === LOAD_BALANCER_NODE && isLoadBalancerIsolated(run))
+    return {
+      id: `availability:${node}`,
+      label,
+      reading: textReading(isBad ? 'Unavailable' : 'Available'),
+      isBad,
+      isDetail: true,
+      evidence: [node],
+      explain: () => ({
+        kind: isBad ? 'unavailable' : 'available',
+        outcome: capitalize(isBad ? `${preface}${work} would fail` : `${work} can be answered`),
+      }),
+    }
+  })
 
-export function describeWebTiersOutcome(run: FinishedWebTiersRun): OutcomePart[] {
+/** Returns the number of reachable replicas of the shard that has the fewest. */
+function measureReplicas(run: FinishedWebTiersRun, preface: string): Value {
   const { config } = run.scenario
-  const { replicas, updates } = config
-  const uncached = integersFromOneTo(config.shards).filter((shard) =>
-    getShardReplicas(shard, config).every((node) => isMissing(run, node)),
-  )
-  const requests = run.recording.operationRecords.map((request) => describeWebRequestOutcome(run, request))
-  const isRebuilt = run.facts('indexSwitched')?.length
-  const copies = formatCount(replicas, 'replica')
-  return [
-    { id: 'updates', says: `${updates === 'wait' ? 'no' : 'a'} read can miss a confirmed update` },
-    ...requests,
-    { id: 'rebuild', says: `the index is ${isRebuilt ? '' : 'not '}rebuilt` },
-    ...listMissingWebTiersNodes(run).map(([id, work]) => ({
-      id,
-      says: `${work} cannot be answered at the end`,
-      otherwise: `${work} can still be answered at the end`,
-    })),
-    ...uncached.map((shard) => ({
-      id: `shard ${shard}`,
-      says: `shard ${shard} has no reachable replica at the end`,
-      otherwise: `shard ${shard} keeps a reachable replica`,
-    })),
-    ...run.recording.operationRecords.flatMap((request) => describeHedging(run, request)),
-    { id: 'replicas', says: `each shard has ${copies}`, value: copies },
-  ]
+  const countReachable = (shard: number) =>
+    getShardReplicas(shard, config).filter((node) => !isMissing(run, node)).length
+  const weakest = least(integersFromOneTo(config.shards), countReachable) ?? 1
+  const fewest = countReachable(weakest)
+  const left = fewest === 0 ? 'no reachable replica' : `only ${formatCount(fewest, 'reachable replica')}`
+  const intact =
+    fewest === 1 ? 'a single crash would send a shard’s reads to the database' : `every shard has ${fewest} replicas`
+  const outcome = capitalize(fewest < config.replicas ? `${preface}shard ${weakest} has ${left}` : intact)
+  return {
+    id: 'replicas',
+    label: 'Replicas of weakest shard',
+    reading: countReading(fewest),
+    isDetail: true,
+    explain: () => ({ kind: 'replicas', outcome }),
+  }
 }

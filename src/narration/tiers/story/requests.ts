@@ -1,41 +1,23 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
-import { indexItemsBy } from '../../../engine/text/collections.ts'
-import { fieldsOf } from '../../../engine/text/fields.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { appendToGroup } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { WebTiersAction, WebTiersConfig } from '../../../protocols/tiers/config.ts'
 import type { WebTiersFact } from '../../../protocols/tiers/facts.ts'
 import { SLOW_REPLY_THRESHOLD_ms, WEB_SERVER_TIMEOUT_ms } from '../../../protocols/tiers/latencies.ts'
-import {
-  formatWebTiersMessage,
-  type WebTiersMessage,
-  type WebTiersNodeState,
-} from '../../../protocols/tiers/messages.ts'
+import type { WebTiersMessage, WebTiersNodeState, WebTiersResponse } from '../../../protocols/tiers/messages.ts'
 import { LOAD_BALANCER_NODE } from '../../../protocols/tiers/names.ts'
 import { getWebTiersRequest, getWebTiersResponse, wasStaleRead } from '../../../protocols/tiers/properties.ts'
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
-import {
-  changedValueInSentence,
-  joinSentences,
-  messageInSentence,
-  nodeInSentence,
-  say,
-  wrongValueInSentence,
-} from '../../sentence.ts'
-import type { Conclusion, FinishedRun } from '../../story/labStory.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
 
 export type FinishedWebTiersRun = FinishedRun<WebTiersNodeState, WebTiersConfig, WebTiersFact, WebTiersAction>
 
 type Message = MessageRecord & { readonly message: WebTiersMessage }
-
-export interface ExplainedWebRequest extends Pick<Conclusion, 'kind' | 'says'> {
-  /** The sentence without its cause. */
-  readonly outcome: string
-  /** The lost, delayed and slow messages that the sentence names. */
-  readonly faults: readonly MessageRecord[]
-}
 
 /** The ways in which a request can end, from the least to the most remarkable. */
 export const WEB_REQUEST_ENDINGS = [
@@ -43,14 +25,32 @@ export const WEB_REQUEST_ENDINGS = [
   'cacheMiss',
   'updated',
   'slow',
-  'delayed',
   'hedged',
   'retried',
   'secondTier',
   'stale',
   'incomplete',
   'unanswered',
-]
+] as const
+
+interface RequestEnding {
+  readonly kind: (typeof WEB_REQUEST_ENDINGS)[number]
+  /** Says how the request was served. Unlike its time, this does not depend on the random reply times. */
+  readonly summary: string
+  readonly mechanism: Sentence | undefined
+}
+
+export interface ExplainedWebRequest extends RequestEnding {
+  readonly record: OperationRecord
+  /** Identifies the request's value in the outcome. */
+  readonly id: string
+  readonly action: number
+  readonly outcome: string
+  /** States only that the request succeeds, without its time. Undefined for a failed request. */
+  readonly success?: string
+  readonly isBad: boolean
+  readonly messages: readonly Message[]
+}
 
 const ofKind = (messages: readonly Message[], ...kinds: WebTiersMessage['kind'][]) =>
   messages.filter(({ message }) => kinds.includes(message.kind))
@@ -65,201 +65,182 @@ const UNIQUE_NODES: Readonly<Record<string, string>> = {
 export const nameWebTiersNode = (node: Address): Sentence =>
   say`${UNIQUE_NODES[node] ?? say`${NODE_NOUNS[String(node).charAt(0)] ?? 'replica'} ${nodeInSentence(node)}`}`
 
-export function explainWebTiersMessageFault({ lost, earlierPlans, from, to, message }: MessageRecord): Sentence {
-  if (lost === 'receiverDown') return say`${nameWebTiersNode(to)} was down`
-  if (lost === 'partition') return say`a partition separated ${nameWebTiersNode(from)} from ${nameWebTiersNode(to)}`
-  if (!lost && !earlierPlans) return say`${nameWebTiersNode(from)} was slow`
-  return say`the message ${messageInSentence(formatWebTiersMessage(message as WebTiersMessage))} to ${nameWebTiersNode(to)} was ${lost ? 'lost' : 'delayed'}`
+const nameReplicas = (names: readonly Address[]): Sentence =>
+  names.length > 3
+    ? [`${names.length} replicas`]
+    : say`${names.length > 1 ? 'replicas' : 'replica'} ${nodesInSentence(names)}`
+
+/** Explains each request from the messages that carry its ID. */
+export function explainWebRequests(run: FinishedWebTiersRun): ExplainedWebRequest[] {
+  const byOperation = new Map<number, Message[]>()
+  for (const record of run.recording.messages as readonly Message[])
+    if ('op' in record.message) appendToGroup(byOperation, record.message.op, record)
+  return run.recording.operationRecords.map((record) => {
+    const messages = byOperation.get(record.operation.id) ?? []
+    const action = run.recording.step(record.invokedStep)?.action ?? 0
+    return {
+      ...explainRequest(run, record, messages),
+      record,
+      action,
+      messages,
+      id: `request:${run.idOfAction(action)}`,
+    }
+  })
 }
 
-const messagesOf = ({ recording }: FinishedWebTiersRun, { operation }: OperationRecord) =>
-  recording.messages.filter(({ message }) => fieldsOf<WebTiersMessage>(message).op === operation.id) as Message[]
-
-/** Returns a sentence if hedging is on, but the request was answered before the hedge timer fired. */
-export function explainUnusedHedging(run: FinishedWebTiersRun, request: OperationRecord): Sentence | undefined {
-  const { hedge_ms } = run.scenario.config
-  const [ask, ...later] = ofKind(messagesOf(run, request), 'ask', 'page')
-  const [page] = ofKind(later, 'page')
-  return ask && page && page.sentAt_us - ask.sentAt_us < hedge_ms * 1000
-    ? say`No hedged request was sent for it, because every reply came within ${hedge_ms} ms.`
-    : undefined
-}
-
-/** Returns a sentence if the database stored an update although the user was told that the update had failed. */
-export function explainStoredFailedUpdate(run: FinishedWebTiersRun, request: OperationRecord): Sentence | undefined {
-  const messages = messagesOf(run, request)
-  if (!getWebTiersResponse(request.operation)?.missing || ofKind(messages, 'written').length === 0) return undefined
-  return say`The database stored the update anyway${ofKind(messages, 'put').length === 0 ? ', but it was never sent to the caches' : ''}.`
-}
-
-/**
- * Explains one request in one sentence, from the messages that carry its ID.
- *
- * @param isCause whether an experiment has shown that the fault of a message changes this request.
- */
-export function explainWebRequest(
+function explainRequest(
   run: FinishedWebTiersRun,
-  request: OperationRecord,
-  isCause: (message: MessageRecord) => boolean = () => false,
-): ExplainedWebRequest {
-  const { operation } = request
-  const messages = messagesOf(run, request)
+  { operation }: OperationRecord,
+  messages: readonly Message[],
+): RequestEnding & Pick<ExplainedWebRequest, 'outcome' | 'success' | 'isBad'> {
   const { do: verb, key } = getWebTiersRequest(operation)
   const response = getWebTiersResponse(operation)
   const user = `User ${operation.node}`
-  const time = `${Math.round(getRequestLatency_ms(operation) ?? 0)} ms`
-  const faults: MessageRecord[] = []
-  const blame = (message: MessageRecord): Sentence => {
-    faults.push(message)
-    return explainWebTiersMessageFault(message)
-  }
-  const findFault = (candidates: readonly Message[]) =>
-    candidates.findLast(isCause) ?? candidates.findLast(({ lost }) => lost)
-  const fail = (kind: string, outcome: string, cause: Sentence) => ({
+  const update = `${user}’s update of page ${key}`
+  const after = `after ${Math.round(getRequestLatency_ms(operation) ?? 0)} ms`
+  const fail = (kind: RequestEnding['kind'], summary: string, outcome: string, mechanism: Sentence | undefined) => ({
     kind,
+    summary,
     outcome,
-    faults,
-    says: say`${wrongValueInSentence(outcome)}, because ${cause}.`,
+    mechanism,
+    isBad: true,
   })
   if (response === undefined) {
-    const lost = findFault(ofKind(messages, 'request', 'update', 'page', 'ok').filter(({ lost }) => lost))
-    const forwarded = ofKind(messages, 'request', 'update').find(({ from }) => from === LOAD_BALANCER_NODE)
-    const crash = run.recording.steps.find(({ kind, node }) => kind === 'crash' && node === forwarded?.to)
-    // The request is lost with the web server's memory, as if the server had been down when it arrived.
-    if (!lost && forwarded && crash) faults.push({ ...forwarded, lost: 'receiverDown', endStep: Infinity })
-    const cause = lost
-      ? blame(lost)
-      : crash && say`${nameWebTiersNode(crash.node as string)} crashed while it handled the request`
-    return fail(
-      'unanswered',
-      `${user} gets no reply for page ${key}`,
-      cause ? say`${cause}, and the request is never retried` : say`the run ends first`,
-    )
+    const outcome = `${verb === 'update' ? update : `${user}’s read of page ${key}`} gets no reply`
+    return fail('unanswered', 'No reply', outcome, explainMissingReply(messages))
   }
+  if (response.missing > 0 && verb === 'update')
+    return fail('incomplete', 'Fails', `${update} fails ${after}`, explainFailedUpdate(messages, response))
   if (response.missing > 0) {
-    const fault =
-      findFault(verb === 'update' ? messages : ofKind(messages, 'find', 'read', 'row')) ?? findFault(messages)
-    const cause = fault ? blame(fault) : say`a reply did not arrive before the timeout`
-    if (verb === 'update')
-      return fail(
-        'incomplete',
-        `${user}’s update of page ${key} fails after ${time}`,
-        say`${cause}, and the web server must wait for ${response.version === null ? 'the database' : 'every replica'}`,
-      )
-    const isMiss = ofKind(messages, 'find').some(({ from }) => run.end.state(from)?.role === 'copy')
-    const down = ofKind(messages, 'ask').filter((ask) => !isMiss && ask.lost === 'receiverDown' && isCause(ask))
-    const silence = down.length > 0 ? say`${joinSentences(down.map(blame))},` : 'no replica replied in time'
     const gap =
       response.version === null ? 'without its content' : `with ${formatCount(response.missing, 'part')} missing`
-    return fail(
-      'incomplete',
-      `${user} gets page ${key} ${gap} after ${time}`,
-      say`${isMiss ? 'the data was not in the cache' : silence} and ${cause}`,
-    )
+    const summary = `${formatCount(response.missing, 'part')} missing`
+    return fail('incomplete', summary, `${user} gets page ${key} ${gap} ${after}`, explainMissingParts(messages))
   }
   if (wasStaleRead(operation)) {
-    const replica = ofKind(messages, 'part').find(
+    const old = ofKind(messages, 'part').find(
       ({ message }) => 'version' in message && message.version === response.version,
-    )?.from
-    const put = ofKind(run.recording.messages as Message[], 'put').findLast(
-      ({ to, message, sentAt_us }) =>
-        to === replica && 'key' in message && message.key === key && sentAt_us <= operation.invoked_us,
     )
-    const cause = put?.lost || put?.earlierPlans ? say`: ${blame(put)}` : ''
-    return fail(
-      'stale',
-      `${user} reads an old version of page ${key}`,
-      say`the update was confirmed although replica ${nodeInSentence(replica ?? '')} lacked the new version${cause}`,
-    )
+    const mechanism =
+      old && say`the update was confirmed before replica ${nodeInSentence(old.from)} had the new version`
+    return fail('stale', 'Old version', `${user} reads an old version of page ${key}`, mechanism)
   }
-  const [kind, cause] = explainLatency(run, messages, blame)
-  const outcome = `${verb === 'update' ? `${user}’s update of page ${key} is confirmed` : `${user} gets page ${key}`} after ${time}`
-  return { kind, outcome, faults, says: say`${changedValueInSentence(outcome)}, because ${cause}.` }
+  const ending = explainLatency(run, messages)
+  const success = verb === 'update' ? `${update} is confirmed` : `${user} gets page ${key}`
+  const result = { ...ending, outcome: `${success} ${after}`, success, isBad: false }
+  if (!hasWaitedForDelayedMessage(run, messages)) return result
+  // The usual reason for the duration would leave out the delay.
+  const mechanism = ['retried', 'secondTier', 'slow'].includes(ending.kind) ? ending.mechanism : undefined
+  return { ...result, summary: `${ending.summary}, late`, mechanism }
 }
 
-/** Explains the duration of a successful request by the reply that completed it. */
-function explainLatency(
-  { scenario, recording }: FinishedWebTiersRun,
-  messages: readonly Message[],
-  blame: (message: MessageRecord) => Sentence,
-): [string, Sentence] {
-  const { fanOut, hedge_ms } = scenario.config
-  const answer = messages.find(({ message }) => 'missing' in message && message.missing === 0) as Message
-  const findTrigger = ({ sentStep }: Message) => messages.find(({ endStep, lost }) => !lost && endStep === sentStep)
-  const last = findTrigger(answer) as Message
-  const replica = nodeInSentence(last.from)
-  const isSlow = (last.dueAt_us ?? 0) - last.sentAt_us >= SLOW_REPLY_THRESHOLD_ms * 1000
-  // The page has waited for each step on the causal chain that ends with its arrival.
-  const awaited = new Set<unknown>()
+function explainMissingReply(messages: readonly Message[]): Sentence {
+  const [reply] = ofKind(messages, 'page', 'ok')
+  if (reply) return say`the reply of ${nameWebTiersNode(reply.from)} never reached the user, who does not retry`
+  const accepted = ofKind(messages, 'request', 'update').find(
+    ({ from, lost, endStep }) => from === LOAD_BALANCER_NODE && !lost && endStep < Infinity,
+  )
+  return accepted
+    ? say`${nameWebTiersNode(accepted.to)} accepted the request but never answered, and the user does not retry`
+    : say`the request never reached a web server, and the user does not retry`
+}
+
+/** Returns the senders of the messages of one kind that reached the web server before it replied. */
+function listTimelySenders(messages: readonly Message[], kind: WebTiersMessage['kind']): Set<Address> {
+  const repliedAt = ofKind(messages, 'page', 'ok')[0]?.sentStep ?? 0
+  const timely = ofKind(messages, kind).filter(({ lost, endStep }) => !lost && endStep <= repliedAt)
+  return new Set(timely.map(({ from }) => from))
+}
+
+function explainFailedUpdate(messages: readonly Message[], { version }: WebTiersResponse): Sentence {
+  if (version === null)
+    return ofKind(messages, 'written').length > 0
+      ? say`the database stored the update, but the web server timed out without its reply`
+      : say`the web server timed out while it waited for the database`
+  const acknowledged = listTimelySenders(messages, 'ack')
+  const silent = new Set(ofKind(messages, 'put').flatMap(({ to }) => (acknowledged.has(to) ? [] : to)))
+  return say`the database stored the update, but the web server got no ack from ${nameReplicas([...silent])} in time`
+}
+
+function explainMissingParts(messages: readonly Message[]): Sentence {
+  const answered = new Set([...listTimelySenders(messages, 'part')].map(shardOf))
+  const lookups = ofKind(messages, 'find').filter(({ message }) => 'shard' in message && !answered.has(message.shard))
+  if (lookups.length === 0) return say`no replica answered before the timeout`
+  const isMiss = lookups.some(({ from }) => !Number.isNaN(shardOf(from)))
+  return say`${isMiss ? 'the data was not in the cache' : 'no replica answered in time'}, and the read from the database timed out`
+}
+
+/** Returns NaN for a node that is not a replica. */
+const shardOf = (node: Address): number => Number.parseInt(String(node), 10)
+
+/** A request has waited for each step on the causal chain that ends with the arrival of its reply. */
+function hasWaitedForDelayedMessage({ recording }: FinishedWebTiersRun, messages: readonly Message[]): boolean {
+  const awaited = new Set<number>()
   const arrival = ofKind(messages, 'page', 'ok').find(({ from, lost }) => from === LOAD_BALANCER_NODE && !lost)
   for (let step = recording.step(arrival?.endStep ?? 0); step; step = recording.step(step.causedBy ?? 0))
     awaited.add(step.index)
-  const delayed = messages.find(({ earlierPlans, endStep }) => earlierPlans && awaited.has(endStep))
-  if (delayed) return ['delayed', blame(delayed)]
+  return messages.some(({ earlierPlans, endStep }) => earlierPlans && awaited.has(endStep))
+}
+
+/** Explains the duration of a successful request by the reply that completed it. */
+function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Message[]): RequestEnding {
+  const { fanOut, hedge_ms } = scenario.config
+  const end = (kind: RequestEnding['kind'], summary: string, mechanism: Sentence) => ({ kind, summary, mechanism })
+  const answer = messages.find(({ message }) => 'missing' in message && message.missing === 0) as Message
+  const last = messages.find(({ endStep, lost }) => !lost && endStep === answer.sentStep) as Message
+  const replica = nameReplicas([last.from])
+  const isSlow =
+    (last.earlierPlans?.[0]?.dueAt_us ?? last.dueAt_us ?? 0) - last.sentAt_us >= SLOW_REPLY_THRESHOLD_ms * 1000
   if (last.message.kind === 'written')
-    return ['updated', say`the web server waits only for the database and updates the replicas in the background`]
-  if (last.message.kind === 'ack')
-    return [
+    return end(
       'updated',
-      say`the web server waits for every replica, and ${isSlow ? blame(last) : say`${replica} was the slowest`}`,
-    ]
-  const shard = 'shard' in last.message ? last.message.shard : 0
-  const ofShard = ofKind(messages, 'ask').filter(({ to }) => Number.parseInt(String(to), 10) === shard)
-  const first = ofShard[0] as Message
-  const isMiss = (asked: Address) => ofKind(messages, 'find').some(({ from }) => from === asked)
-  const describeProblem = ({ to: asked }: Message): Sentence => {
-    const own = messages.filter(({ to, from, message }) =>
-      [to, from, fieldsOf<WebTiersMessage>(message).asker].includes(asked),
+      'Confirmed early',
+      say`the web server waits only for the database and updates the replicas in the background`,
     )
-    // The fault of a reply that would have come after the page anyway is not the cause.
-    const fault = own.find(
-      ({ lost, earlierPlans, dueAt_us }) =>
-        (lost || earlierPlans) && (earlierPlans?.[0]?.dueAt_us ?? dueAt_us ?? 0) <= answer.sentAt_us,
+  if (last.message.kind === 'ack')
+    return end(
+      isSlow ? 'slow' : 'updated',
+      isSlow ? 'Confirmed slowly' : 'Confirmed',
+      say`the web server waited for every replica, and the last ack came from ${replica}`,
     )
-    if (fault) return blame(fault)
-    const [reply] = ofKind(own, 'part')
-    if (isMiss(asked) || !reply)
-      return say`${nameWebTiersNode(asked)} ${isMiss(asked) ? 'had a cache miss' : 'did not reply'}`
-    const { lost: _lost, earlierPlans: _plans, ...slowReply } = reply
-    return blame(slowReply as MessageRecord)
-  }
-  const describeProblems = (asks: readonly Message[]) =>
-    joinSentences([...indexItemsBy(asks.map(describeProblem), sentenceToText).values()])
+  const asks = ofKind(messages, 'ask')
+  const ofShard = asks.filter(({ to }) => 'shard' in last.message && shardOf(to) === last.message.shard)
+  const asked = [...new Set(ofShard.map(({ to }) => to))]
   if (last.message.kind === 'row')
-    return ['secondTier', say`${describeProblems(ofShard)}, so the web server timed out and read from the database`]
-  if (last.from !== first.to) {
-    const answered = ofShard.findIndex(({ to }) => to === last.from)
-    const problem = describeProblems(ofShard.slice(0, answered))
-    return (ofShard[answered] as Message).sentAt_us - first.sentAt_us < WEB_SERVER_TIMEOUT_ms * 1000
-      ? ['hedged', say`${problem}, and ${replica} answered the hedged request that was sent after ${hedge_ms} ms`]
-      : [
-          'retried',
-          say`${problem}, so the web server timed out and then asked ${replica}${isMiss(last.from) ? ', which had a cache miss' : isSlow ? ', which was slow' : ''}`,
-        ]
-  }
-  if (isMiss(last.from))
-    return [
-      'cacheMiss',
-      say`replica ${replica} had a cache miss and had to wait for the database’s disk${ofShard.length > 1 ? ', and no other reply came first' : ''}`,
-    ]
-  const hedge = ofShard.find(({ lost }) => lost)
+    return end(
+      'secondTier',
+      'From database',
+      say`the web server timed out on ${nameReplicas(asked)}, and then read from the database`,
+    )
+  const waited_ms = ((ofShard.find(({ to }) => to === last.from)?.sentAt_us ?? 0) - (asks[0]?.sentAt_us ?? 0)) / 1000
+  const timeouts = Math.floor(waited_ms / WEB_SERVER_TIMEOUT_ms)
+  if (timeouts > 0)
+    return end(
+      'retried',
+      `After ${formatCount(timeouts, 'timeout')}`,
+      say`the web server timed out on ${nameReplicas(asked.slice(0, asked.indexOf(last.from)))}, and then read from ${replica}`,
+    )
+  if (ofKind(messages, 'find').some(({ from }) => from === last.from))
+    return end('cacheMiss', 'Cache miss', say`${replica} had a cache miss and had to wait for the database’s disk`)
+  if (hedge_ms > 0 && waited_ms >= hedge_ms)
+    return end(
+      'hedged',
+      'Hedged',
+      say`${nameReplicas(asked.slice(0, 1))} had not replied after ${hedge_ms} ms, and ${replica} answered the hedged request`,
+    )
   if (isSlow)
-    return [
+    return end(
       'slow',
-      say`${blame(last)}${hedge ? say` and the hedged request failed: ${blame(hedge)}` : fanOut > 1 ? `, and the page must wait for the last of its ${fanOut} parts` : ''}`,
-    ]
-  // A page can be complete without the reply to a first request only because a hedged request has replaced it.
-  const overtaken = ofKind(messages, 'ask').findLast(
-    ({ to, sentStep }) =>
-      sentStep === first.sentStep &&
-      !ofKind(messages, 'part').some(({ from, lost, endStep }) => from === to && !lost && endStep <= answer.sentStep),
-  )
-  if (overtaken)
-    return ['hedged', say`${describeProblem(overtaken)}, and a hedged request after ${hedge_ms} ms replaced its reply`]
-  return [
+      'Slow replica',
+      asked.length > 1
+        ? say`the hedged request brought no earlier reply, so the page waited for the slow ${replica}`
+        : fanOut > 1
+          ? say`the page had to wait for ${replica}, which sent the last of its ${fanOut} parts`
+          : say`the page had to wait for ${replica}`,
+    )
+  return end(
     'fast',
-    fanOut > 1
-      ? say`even the last of its ${fanOut} parts came quickly from a cache`
-      : say`replica ${replica} had the page in its cache`,
-  ]
+    'Cache hit',
+    fanOut > 1 ? say`all ${fanOut} parts came from the caches` : say`${replica} had the page in its cache`,
+  )
 }

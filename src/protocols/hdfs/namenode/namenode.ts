@@ -13,6 +13,7 @@ import {
 import { abortBalancer, expireBlockMoves, startBalancer } from './balancer.ts'
 import { freezeBlockInfo, liveDatanodesOfBlock } from './blockMetadata.ts'
 import { forgetReplicaLocations, isAwaitingBlockReports, processBlockReport } from './blockReports.ts'
+import { withReportedReplicas } from './openFileBlocks.ts'
 import { chooseReplicaTargets } from './replicaPlacement.ts'
 import {
   isBlockMaintenanceActive,
@@ -146,7 +147,7 @@ function complete(
   // If several reduce attempts write the same file, the first one wins, and the others get no error. Only a user is
   // told that the name is taken. A repeated request with the same blocks is not a conflict.
   const isTaken = isUserOperationWriterId(writer) && !isFirst && n.files[file]?.[0]?.id !== blocks[0]?.id
-  if (isFirst) n.files[file] = Object.freeze(blocks.map(freezeBlockInfo))
+  if (isFirst) n.files[file] = Object.freeze(withReportedReplicas(n, writer, blocks).map(freezeBlockInfo))
   if (isFirst && isUserOperationWriterId(writer)) {
     n.closedWrites ??= {}
     n.closedWrites[writer] = sumOfField(blocks, 'bytes')
@@ -260,8 +261,8 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
   const missedHeartbeatsOf = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
   const hasRecentHeartbeat = names.some((name) => missedHeartbeatsOf(name) < settings.patience)
   if (!hasRecentHeartbeat) {
-    // During a job, datanodes send heartbeats only when the master pings them. If all are silent, the pings have
-    // probably stopped, so no datanode is marked dead.
+    // In a scenario with a job, the simulation omits the heartbeats after the job. If all datanodes are silent, the job
+    // has probably ended, so no datanode is marked dead.
     n.ticking = false
     ctx.note?.({ kind: 'datanodeChecksPaused' })
     return

@@ -29,7 +29,8 @@ const MAX_BLOCKED = { heartbeats: 1000, timeouts: 100 } as const
 
 const hasLeasedFile = (n: NamenodeState) => Object.values(n.open).some(({ lease }) => lease !== undefined)
 
-function reachableDatanodes(world: World<MapReduceState>, { workers }: MapReduceCluster): string[] {
+/** Returns the running datanodes whose messages can reach the namenode. */
+export function reachableDatanodes(world: World<MapReduceState>, { workers }: MapReduceCluster): string[] {
   return workers.flatMap(({ name, isUp }) =>
     isUp && !areSeparatedByPartition(world.networkPartition, name, NAMENODE) ? [name] : [],
   )

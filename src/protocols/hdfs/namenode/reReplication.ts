@@ -10,6 +10,12 @@ import { completeBlockMove } from './balancer.ts'
 import { findBlockById, findFilesWithMatchingBlock } from './blockIndex.ts'
 import { blockLeaseHolder, liveDatanodesOfBlock, setReplicasOfBlock } from './blockMetadata.ts'
 import { hasUnreportedBlockChanges, isAwaitingBlockReports } from './blockReports.ts'
+import {
+  addReplicaToOpenFile,
+  findRepairableBlock,
+  hasUnderReplicatedLastBlock,
+  listFinishedBlocksOfOpenFiles,
+} from './openFileBlocks.ts'
 import { chooseReplicaTargets, datanodeHasRoom } from './replicaPlacement.ts'
 
 /** The maximum number of replicas that a datanode sends at once (`dfs.namenode.replication.*`). */
@@ -77,7 +83,8 @@ export function updateUnderReplicatedBlocks(n: NamenodeState, settings: MapReduc
   const wanted = targetReplicaCount(n)
   const isUnderReplicated = createUnderReplicationTest(n)
   const found: UnderReplicatedBlock[] = []
-  for (const [file, blocks] of findFilesWithMatchingBlock(n, isUnderReplicated)) {
+  const files = [...findFilesWithMatchingBlock(n, isUnderReplicated), ...listFinishedBlocksOfOpenFiles(n)]
+  for (const [file, blocks] of files) {
     // Caches the live datanodes of each list of replicas, because many blocks share a list. Null means that no repair
     // is needed.
     const liveByReplicas = new Map<readonly string[], readonly string[] | null>()
@@ -140,7 +147,8 @@ export function reReplicateBlocks(n: NamenodeState, settings: MapReduceSettings,
       if (n.datanodes[primary]?.alive) revoked.push({ block: lack.block, primary })
       continue
     }
-    const info = n.files[lack.file]?.[lack.index] as BlockInfo
+    const closed = n.files[lack.file]?.[lack.index]
+    const info = closed?.id === lack.block ? closed : (findRepairableBlock(n, lack.block) as BlockInfo)
     if (blockedSizes.get(info.replicas) === info.bytes) continue
     blockedSizes.set(info.replicas, info.bytes)
     const holders = liveDatanodesOfBlock(n, info)
@@ -176,8 +184,9 @@ export function onReplicaReceived(
   const info = findBlockById(n, block)?.info
   if (stamp < (info?.stamp ?? 0)) return ctx.note?.({ kind: 'outdatedCopyIgnored', block, datanode: from })
   if (info !== undefined && !info.replicas.includes(from)) setReplicasOfBlock(n, block, [...info.replicas, from])
+  if (info === undefined) addReplicaToOpenFile(n, block, from)
   if (completeBlockMove(n, block, from, ctx)) return
-  const updated = findBlockById(n, block)?.info
+  const updated = findRepairableBlock(n, block)
   // A run with large files can have more than `MAPREDUCE_LIMITS.blocks` blocks. Rebuilding the list of under-replicated
   // blocks for each new replica would then be slow, so only this block's entry is updated.
   if (
@@ -188,7 +197,9 @@ export function onReplicaReceived(
   ) {
     updateEntryOfBlock(n, n.lacking, updated)
   } else updateUnderReplicatedBlocks(n, settings)
-  if (n.lacking?.length === 0) return ctx.note?.({ kind: 'fullyReplicated', block, datanode: from })
+  const isFullyReplicated =
+    n.lacking?.length === 0 && !isAwaitingBlockReports(n) && !hasUnderReplicatedLastBlock(n, targetReplicaCount(n))
+  if (isFullyReplicated) return ctx.note?.({ kind: 'fullyReplicated', block, datanode: from })
   const lack = n.lacking?.find((item) => item.block === block)
   ctx.note?.({ kind: 'replicaRecorded', block, datanode: from, live: lack?.live, wanted: lack?.wanted })
 }

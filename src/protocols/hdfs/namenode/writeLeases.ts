@@ -2,7 +2,7 @@
 // (Shvachko et al., MSST 2010, section III.A). Only users' writes have leases. A job writes temporary files, which get
 // their names when they are complete.
 
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, withoutItem } from '../../../engine/text/collections.ts'
 import { sumOfField } from '../../collections.ts'
 import type { MapReduceContext } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
@@ -70,11 +70,17 @@ export function rememberWritePipeline(
   lease.blocks[index] = { bytes, targets: distinctItems([...targets, ...pipeline]), reportedBy: [...reportedBy] }
 }
 
-/** Records which blocks of open files a datanode has reported. */
+/**
+ * Records which blocks of open files a datanode has reported. The report also corrects the locations of the finished
+ * blocks, because a pipeline may have skipped a datanode that the namenode chose.
+ */
 export function rememberReplicasOfOpenFiles(n: NamenodeState, datanode: string, onDisk: ReadonlySet<BlockId>): void {
   for (const { blocks, lease } of Object.values(n.open)) {
-    lease?.blocks.forEach(({ reportedBy }, index) => {
-      if (onDisk.has(blocks[index] as BlockId) && !reportedBy.includes(datanode)) reportedBy.push(datanode)
+    lease?.blocks.forEach((entry, index) => {
+      const isStored = onDisk.has(blocks[index] as BlockId)
+      if (isStored && !entry.reportedBy.includes(datanode)) entry.reportedBy.push(datanode)
+      if (index === blocks.length - 1 || isStored === entry.targets.includes(datanode)) return
+      entry.targets = isStored ? [...entry.targets, datanode] : withoutItem(entry.targets, datanode)
     })
   }
 }

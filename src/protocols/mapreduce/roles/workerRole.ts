@@ -151,6 +151,10 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
         if (!settings.keepsBlocks) w.reportsBlocks = true
         return sendDatanodeHeartbeat(w, false, settings, ctx)
       }
+      if (command.do === 'heartbeat') {
+        ctx.send(NAMENODE, { kind: 'heartbeat', stableName: 'unpromptedHeartbeat' })
+        return ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: false })
+      }
       if ('file' in command) return startHdfsOperation(w, command, settings, ctx)
       if (command.do !== 'slow') return
       ctx.note?.({ kind: 'speedChanged', from: w.slow, to: command.factor })
@@ -214,7 +218,10 @@ function onRegistered(
   ctx.note?.({ kind: 'registrationConfirmed', wasMarkedDead: forget })
 }
 
-/** Answers a ping: reports the status of the attempts to the master, and sends the namenode a heartbeat. */
+/**
+ * Answers a ping: reports the status of the attempts to the master. The datanode's heartbeat shares this step, but is
+ * also sent if the ping does not arrive (see `dueHeartbeatCommands`).
+ */
 function answerPing(
   w: MapReduceWorkerState,
   { attempts }: JobMessageOf<'ping'>,

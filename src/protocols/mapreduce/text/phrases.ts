@@ -1,8 +1,8 @@
 import { withoutItem } from '../../../engine/text/collections.ts'
-import { pairValueForDisplay } from '../data/byteStrings.ts'
+import { AMBIGUOUS_STRING_MARKER, pairValueForDisplay } from '../data/byteStrings.ts'
 import { keyAsText } from '../data/keys.ts'
 import { parsePairs } from '../data/pairs.ts'
-import type { KeyValuePair, MapOutputPartition } from '../state.ts'
+import type { KeyValuePair, MapOutputPartition, ValueOfPair } from '../state.ts'
 
 /** The maximum number of pairs that a message label or a sentence lists. */
 const MAX_SHOWN_PAIRS = 3
@@ -21,6 +21,10 @@ export const formatPairValue = (value: string | number): string => (value === ''
 export const formatKeyValuePair = (key: string, value: string | number) =>
   `(${formatQuotedKey(key)}, ${formatPairValue(value)})`
 
+/** Without quotes, the string "3" would look like the number 3. */
+const quoteIfAmbiguous = (value: ValueOfPair): ValueOfPair =>
+  String(value).startsWith(AMBIGUOUS_STRING_MARKER) ? `"${pairValueForDisplay(value)}"` : pairValueForDisplay(value)
+
 /** Formats the first three pairs of a partition, such as `("a", 3), ("is", 2)`, and says how many more there are. */
 export function formatPartitionPreview({ data, records }: Pick<MapOutputPartition, 'data' | 'records'>): string {
   if (records === 0) return 'no pairs'
@@ -35,7 +39,7 @@ export function formatPartitionPreview({ data, records }: Pick<MapOutputPartitio
 export function formatEmittedPairs(pairs: readonly KeyValuePair[], count = pairs.length): string {
   const shown = pairs
     .slice(0, MAX_SHOWN_PAIRS)
-    .map(([key, value]) => formatKeyValuePair(keyAsText(key), pairValueForDisplay(value)))
+    .map(([key, value]) => formatKeyValuePair(keyAsText(key), quoteIfAmbiguous(value)))
   return `${shown.join(', ')}${count > MAX_SHOWN_PAIRS ? ` and ${count - MAX_SHOWN_PAIRS} more` : ''}`
 }
 

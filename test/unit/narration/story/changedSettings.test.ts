@@ -15,16 +15,15 @@ const headlinesOf = (changed) =>
 const TINY_AGENT = { agents: [{ name: 'S1', cpus: 1, mem_gb: 1 }] }
 
 test.each([
-  ['chord-virtual-nodes', { virtualNodes: 32 }, 'each machine has 36 to 43 keys instead of 21 to 72'],
-  ['quorum-stale-read', { w: 3, r: 3 }, 'guarantees the new value only after the write has completed'],
-  ['mapreduce-inverted-index', { combiner: false }, 'Yet the shuffle has fewer bytes'],
+  ['chord-virtual-nodes', { virtualNodes: 32 }, 'Each machine has 36 to 43 keys instead of 21 to 72'],
+  ['quorum-stale-read', { w: 3, r: 3 }, 'had not completed when the read began'],
+  ['mapreduce-inverted-index', { combiner: false }, '21 pairs instead of 16'],
   ['mesos-drf-contended', { allocator: 'priority' }, 'the highest priority (A before B)'],
   ['quorum-put-k14', { w: 1 }, 'W + R = 1 + 2 does not exceed N = 3'],
-  ['overlays-can-lookup', { dimensions: 3 }, 'More dimensions tend to give a node more neighbors'],
-  ['spark-reduce-by-key', { executors: 8 }, 'no stage of this program can keep more than 3 executors busy'],
-  ['spark-reduce-by-key', { executors: 2 }, 'the executors limit how many tasks run in parallel'],
+  ['overlays-can-lookup', { dimensions: 3 }, 'takes 2 hops instead of 4'],
+  ['spark-reduce-by-key', { executors: 2 }, 'the 3 tasks of a stage have to share 2 executors'],
   ['quorum-sloppy', { nodes: ['a', 'b', 'c'], w: 3 }, 'The write of value 1 times out'],
-  ['mesos-drf', TINY_AGENT, 'the only agent, S1, has 1 GB. 2 other tasks are also too large'],
+  ['mesos-drf', TINY_AGENT, 'the only agent, S1, has 1 GB'],
 ])('the conclusion of %s with %j answers the change', (name, config, text) => {
   expect(changeLesson(name, { config }).conclusion).toContain(text)
 })
@@ -32,8 +31,7 @@ test.each([
 test('one suggested agent is large enough for each oversized task', () => {
   const first = changeLesson('mesos-drf', { config: TINY_AGENT }).suggestion.actions
   expect(first).toMatchObject([{ agent: { cpus: 3, mem_gb: 4 } }])
-  const { measures } = changeLesson('mesos-drf', { config: TINY_AGENT, actions: first })
-  expect(measures.find(({ label }) => label === 'Tasks started').value).toBe('5 of 5')
+  expect(changeLesson('mesos-drf', { config: TINY_AGENT, actions: first }).reading('started')).toBe('5 of 5')
 })
 
 test('the suggested lookup uses the routing of the path that it asks about', () => {
@@ -44,7 +42,7 @@ test('the suggested lookup uses the routing of the path that it asks about', () 
 
 test('a job that waits for a straggler ends on its schedule', () => {
   const changed = changeLesson('mapreduce-slow-worker', { config: { speculative: false } })
-  expect(keyStepsOf(changed).at(-1).definition.show).toEqual({ schedule: true })
+  expect(changed.show).toEqual({ schedule: true })
 })
 
 test('the outcome marks the word that it explains', () => {
@@ -73,7 +71,7 @@ test.each([
   [['a', 'b', 'c', 'd'], false],
 ])('a failed sloppy write on %j blames the lack of a spare node: %s', (nodes, isBlamed) => {
   const { kind, conclusion } = changeLesson('quorum-sloppy', { config: { nodes, w: 3 } })
-  expect([kind, conclusion.includes('no spare node')]).toEqual(['writeFails', isBlamed])
+  expect([kind, conclusion.includes('No spare node')]).toEqual(['writeFails', isBlamed])
 })
 
 const SLOW_NETWORK = { edit: (file) => ({ ...file, network: { ...file.network, latency_ms: 50 } }) }
@@ -88,9 +86,8 @@ const crashAtSecondKeyStep = (name, node) =>
   changeLesson(name, { actions: [{ do: 'crash', node, at_step: changeLesson(name).keySteps[1].step }] })
 
 test.each([
-  ['custom-two-phase-commit', SLOW_NETWORK, /timed out without the vote of P1/],
+  ['custom-mpi', SLOW_NETWORK, /R0 has waited for a long time, so it checks its connection/],
   ['custom-paxos', SLOW_NETWORK, /proposes red.*A1 ignores P1.*proposes blue/s],
-  ['custom-mpi', SLOW_NETWORK, /the timer .* fired at R0 while messages were still in flight/],
   ['mapreduce-hdfs-silent', { config: { replication: 1 } }, /Datanodes w1 and w3 crash/],
   [
     'mapreduce-pagerank',
@@ -101,32 +98,34 @@ test.each([
   expect(headlinesOf(changeLesson(name, change))).toMatch(expected)
 })
 
+test('the conclusion of two-phase commit on a slow network names the timeout', () => {
+  expect(changeLesson('custom-two-phase-commit', SLOW_NETWORK).conclusion).toMatch(/timed out without the vote of P1/)
+})
+
 test('a protocol is compared with its original run node by node', () => {
-  const { measures } = changeLesson('custom-paxos', SLOW_NETWORK)
-  expect(measures).toContainEqual({ label: 'Status (P1)', original: 'Done', value: 'Proposing', evidence: ['P1'] })
+  const [{ differences }] = changeLesson('custom-paxos', SLOW_NETWORK).causes
+  expect(differences).toContainEqual({ measure: 'Status (P1)', value: 'Proposing', without: 'Done' })
 })
 
 test('the outcome says what a restarted participant does', () => {
   const name = 'custom-two-phase-commit'
-  expect(followSuggestion(name, crashAtSecondKeyStep(name, 'P3')).conclusion).toContain(
-    'P3 aborts, because its disk has no vote',
-  )
+  expect(followSuggestion(name, crashAtSecondKeyStep(name, 'P3')).reading('field:P3.Status')).toBe('Aborted')
 })
 
 test('after a repair, HDFS suggests the read that had failed', () => {
   const [name, config] = ['mapreduce-hdfs-read', { replication: 1 }]
   const recovered = followSuggestion(name, changeLesson(name, { config }), config)
   expect(recovered.conclusion.match(/only replica/g)).toHaveLength(1)
-  expect(followSuggestion(name, recovered, config).conclusion).toMatch(/^The read of book.txt (succeeded|returned)/)
+  expect(followSuggestion(name, recovered, config).conclusion).toMatch(/^The 4th read of book.txt returns 16 bytes/)
 })
 
 test.each([
-  ['tiers-update', ({ message }) => message.kind === 'written', /stored the update anyway, but it was never sent/],
-  ['tiers-update', ({ message }) => message.kind === 'write', /^(?!.*anyway).*fails/],
+  ['tiers-update', ({ message }) => message.kind === 'written', /fails.*database stored the update, but/],
+  ['tiers-update', ({ message }) => message.kind === 'write', /^(?!.*stored).*fails/],
   [
     'overlays-pastry-lookup',
     ({ to }) => to === 23,
-    /takes \d+ ms instead of 40 ms, because .*was lost, and node 29 waited 31 ms/,
+    /takes \d+ ms instead of 40 ms, because .*was lost. Node 29 timed out waiting for node 23/,
   ],
 ])('%s says what a lost message costs (case %#)', (name, matches, expected) => {
   expect(dropInLesson(name, matches).conclusion).toMatch(expected)
@@ -134,7 +133,7 @@ test.each([
 
 test.each([
   ['stack-word-count', 'w3', /Mesos master has missed.*jobtracker finds.*namenode marks w3 dead/s],
-  ['threads-master', 'M', /runs no further line.*3 messages to a killed thread are lost/s],
+  ['threads-master', 'M', /M is killed, so it runs no further line/],
 ])('%s follows the crash of %s to its effects', (name, node, expected) => {
   expect(headlinesOf(crashAtSecondKeyStep(name, node))).toMatch(expected)
 })
@@ -142,7 +141,9 @@ test.each([
 test('the outcome after a recovery in Raft is about the recovered server, and not about the earlier election', () => {
   const at_step = changeLesson('raft-election').run.recording.length
   const crashed = changeLesson('raft-election', { actions: [{ do: 'crash', node: 'S5', at_step }] })
-  expect(followSuggestion('raft-election', crashed).conclusion).toMatch(/^S1 catches up .* through AppendEntries/)
+  expect(followSuggestion('raft-election', crashed).answer(crashed.suggestion.measure)).toMatch(
+    /^S1 catches up, .* through AppendEntries/,
+  )
 })
 
 test.each([
@@ -179,9 +180,9 @@ test('the ring shades the range of a crashed node only if its keys are unavailab
 })
 
 test('the figure and the table show a lost read, although a later read succeeds', () => {
-  const { run, moment, measures } = dropInLesson('chord-key-mapping', () => true)
+  const { run, moment, causes } = dropInLesson('chord-key-mapping', () => true)
   expect(moment).toEqual({ step: run.changes[0].step.index, subject: 'the read of key 14' })
-  expect(measures[0]).toMatchObject({ label: 'Read of key 14', value: 'No answer', original: '1 hop' })
+  expect(causes[0].differences[0]).toEqual({ measure: 'Read of key 14', value: 'No answer', without: 'V14' })
   expect(findNodeThatRuns(run.changes[0].step)).toBeUndefined()
 })
 
@@ -199,12 +200,13 @@ test('a repaired ring is not credited to a successor that has crashed too', () =
 
 test('the note of a ring with two gaps names both', () => {
   const actions = [58, 20].map((node, i) => ({ do: 'crash', node, at_step: 7 + i }))
-  expect(changeLesson('chord-join-50', { actions }).measures[0].note.title).toBe('The ring ends at nodes 20 and 58')
+  const ring = changeLesson('chord-join-50', { actions }).outcome.find(({ id }) => id === 'ring')
+  expect(ring.note.title).toBe('The ring ends at nodes 20 and 58')
 })
 
 test('a failed write keeps its row beside the read that then finds no value', () => {
-  const { measures } = changeLesson('overlays-kademlia-lookup', { actions: [{ do: 'crash', node: 36, at_step: 1 }] })
-  expect(measures.slice(0, 2).map(({ value }) => value)).toEqual(['No answer', 'No value'])
+  const { reading } = changeLesson('overlays-kademlia-lookup', { actions: [{ do: 'crash', node: 36, at_step: 1 }] })
+  expect(['request:0', 'request:1'].map(reading)).toEqual(['No answer', 'No value'])
 })
 
 test('a lesson’s own crash stays a key step after the user’s fault', () => {
@@ -239,14 +241,14 @@ test('a recovered namenode does not hide that the write was cut short', () => {
   const at_step = changeLesson('mapreduce-hdfs-write').keySteps[3].step
   const crash = { do: 'crash', node: 'namenode', at_step }
   const crashed = changeLesson('mapreduce-hdfs-write', { actions: [crash] })
-  expect(crashed.measures[1].value).toBe('File unfinished')
+  expect(crashed.reading('write')).toBe('Fails')
   const actions = [crash, { do: 'recover', node: 'namenode', at_step: crashed.run.recording.length }]
-  expect(changeLesson('mapreduce-hdfs-write', { actions }).conclusion).toContain('closed the file with 64 bytes')
+  expect(changeLesson('mapreduce-hdfs-write', { actions }).conclusion).toContain('fails after 64 bytes')
 })
 
 test('the table is about the node that the user added, although the lesson adds another later', () => {
-  const { measures } = changeLesson('chord-fingers-80', { actions: [{ do: 'join', node: 85, via: 20, at_step: 0 }] })
-  expect(measures.map(({ label }) => label)).toContain('Node 85')
+  const { outcome } = changeLesson('chord-fingers-80', { actions: [{ do: 'join', node: 85, via: 20, at_step: 0 }] })
+  expect(outcome.find(({ label }) => label === 'Node 85').isDetail).toBe(false)
 })
 
 test('Raft does not call the user’s pause planned', () => {
@@ -266,6 +268,6 @@ test('a read during a job has a key step for its result', () => {
   const at_step = changeLesson('mapreduce-worker-crash').keySteps[1].step
   const read = { do: 'read', client: 'client', file: 'line1', offset: 0, length: 16, at_step }
   expect(headlinesOf(changeLesson('mapreduce-worker-crash', { actions: [read] }))).toContain(
-    'The read of line1 succeeded',
+    'The read of line1 returns 16 bytes',
   )
 })

@@ -25,7 +25,7 @@ test('a join with automatic stabilization has the key steps of join(50), and is 
   ])
   expect(stages.map(({ label, headline }) => `${label}: ${headline}`)).toMatchSnapshot()
   expect(changed.kind).toBe('nodeJoined')
-  expect(changed.measures.filter(({ isBad }) => isBad)).toEqual([])
+  expect(changed.outcome.filter(({ isBad }) => isBad)).toEqual([])
   expect(changed.run.changes).toHaveLength(1)
   expect(findFlawsOfExplanation(changed)).toEqual([])
 })

@@ -23,22 +23,18 @@ test.each([
   [
     'two-phase-commit',
     [crash('C', 9)],
-    /P1, P2 and P3 are blocked, because the coordinator C crashed before it decided.*neither commit nor abort/,
+    /P1, P2 and P3 are blocked, because C crashed. C never decided.*neither commit nor abort/,
   ],
-  [
-    'two-phase-commit',
-    [drop(10, 9)],
-    /aborts everywhere, although every participant voted yes.*timed out without the vote of P3.*was lost/,
-  ],
-  ['two-phase-commit', [crash('P1', 10)], /commits.*P1 is down.*find its yes vote on disk/],
-  ['paxos', [crash('A1', 5)], /red is chosen and both proposers learn it, because A2 and A3, a majority.*A1 crashed/],
-  ['paxos', [crash('P1', 8)], /blue is chosen.*P1 crashed before it proposed.*P2 was free to propose its own/],
+  ['two-phase-commit', [drop(10, 9)], /aborts, because .*from P3 to C was lost.*timed out without the vote of P3/],
+  ['two-phase-commit', [crash('P1', 10)], /decision to commit does not reach P1, because P1 crashed/],
+  ['paxos', [crash('A1', 5)], /^(?!.*crashed).*red is chosen, because A2 and A3, a majority/],
+  ['paxos', [crash('P1', 8)], /blue is chosen, because P1 crashed. No promise reported a value/],
   [
     'paxos',
     [isolate('P2', ['P1', 'A1', 'A2', 'A3'], 16)],
-    /P2 does not learn it, because the partition separated P2 from A1, A2 and A3/,
+    /P2 does not learn that red is chosen, because the network partition isolated P2/,
   ],
-  ['paxos', [crash('A1', 5), crash('A2', 6)], /No value is chosen, because A1 and A2 were down/],
+  ['paxos', [crash('A1', 5), crash('A2', 6)], /No value is chosen, because A1 and A2 crashed/],
   ['snapshot', [drop(2, 3)], /counts \$290 instead of \$300, because the message “transfer” from C to A was lost/],
   ['new', [drop(2, 3)], /A ping gets no pong, because the message “pong” from B to A was lost/],
 ])(
@@ -51,15 +47,13 @@ test.each([
   },
 )
 
-test('a conclusion names a change that leaves the outcome as it was', { tags: ['slow'] }, () => {
+test('a conclusion names no change that leaves the result as it was', { tags: ['slow'] }, () => {
   const { conclusion } = changeLesson('custom-paxos-broken', { actions: [drop(7, 9)] })
-  expect(conclusion).toMatch(/^Both .* are chosen, because .* The loss of .* does not change the outcome\.$/)
+  expect(conclusion).toMatch(/^Both .* are chosen, because P2 ignored a promise[^.]*\.$/)
   const editClocks = (fields) => changeLesson('custom-logical-clocks', { edit: (file) => ({ ...file, ...fields }) })
-  expect(editClocks({ seed: 7 }).conclusion).toMatch(/“seed 7” does not change the outcome\.$/)
-  expect(editClocks({ network: { latency_ms: 100 } }).conclusion).toMatch(
-    /P1 and P2 are concurrent.*Without .*100 ms.*P1 and P3/,
-  )
-  expect(changeLesson('custom-gossip', { actions: [crash('A', 6)] }).conclusion).toMatch(/does not run “publish” later/)
+  expect(editClocks({ seed: 7 }).conclusion).toBe(changeLesson('custom-logical-clocks').conclusion)
+  const [result] = editClocks({ network: { latency_ms: 100 } }).causes[0].differences
+  expect(`${result.value} / ${result.without}`).toMatch(/P1 and P2 are concurrent.*P1 and P3/)
 })
 
 test.each(LESSONS)('%s has its own conclusion, and answers its question', { tags: ['slow'] }, (name) => {
@@ -79,9 +73,11 @@ const isComplete = ({ recorded, recording }) => recorded !== null && recording.l
 const OUTCOMES: [RegExp, (result, ...parts: string[]) => boolean][] = [
   [/^Every vertex ends with the maximum/, ({ nodes }) => nodes.M.output.join() === '6,6,6,6'],
   [/^The output (.*) is wrong/, ({ nodes }, text) => text.match(/\d/g).join() === nodes.M.output.join()],
+  [/^The job (?:fails|never finishes)/, ({ nodes }) => nodes.M.output === null],
+  [/^A message misses its superstep|^A confirmed write is at risk/, ({ hadViolation }) => hadViolation],
   [
-    /^The job (?:fails|never finishes|hangs)/,
-    (result) => (result.nodes.M ? result.nodes.M.output === null : valuesOf(result, 'total').includes(null)),
+    /^The total never reaches (.*?), because/,
+    ({ nodes }, names) => namesIn(names).every((n) => nodes[n].total === null),
   ],
   [/^The scan returns the newest values/, ({ nodes }) => nodes.Client.rows.join() === 'ann,Lima,3,bob,Rome,2'],
   [
@@ -97,28 +93,31 @@ const OUTCOMES: [RegExp, (result, ...parts: string[]) => boolean][] = [
   [/^S\d was overloaded/, ({ hadViolation }) => hadViolation],
   [/^Every rank has the total/, (result) => valuesOf(result, 'total').every((total) => total === 204)],
   [/No rank gets the total/, (result) => valuesOf(result, 'total').every((total) => total === null)],
-  [/are deadlocked|ran into a deadlock/, ({ hadViolation }) => hadViolation],
+  [/run into a deadlock/, ({ hadViolation }) => hadViolation],
   [/^(.*) (?:is|are) blocked(?:,| after)/, ({ nodes }, names) => namesIn(names).every((name) => nodes[name].blocked)],
   [/^The transaction (commit|abort)s/, (result, decision) => result.nodes.C.decision === decision],
-  [/aborts everywhere/, (result) => valuesOf(result, 'decision').every((decision) => decision === 'abort')],
-  [/^The coordinator crashed/, ({ nodes, crashed }) => crashed.includes('C') && nodes.C.decision === null],
-  [/^The nodes disagree: C commits, but (\w+)/, ({ nodes }, name) => nodes[name].decision === 'abort'],
+  [
+    /^The decision to (\w+) does not reach (\w+)/,
+    ({ nodes }, decision, name) => nodes.C.decision === decision && !nodes[name].decision,
+  ],
+  [/^Nothing commits/, ({ nodes, crashed }) => crashed.includes('C') && nodes.C.decision === null],
+  [/^The nodes disagree.* so (\w+) forgot/, ({ nodes }, name) => nodes[name].decision === 'abort'],
   [/^The value (\w+) is chosen/, (result, value) => valuesOf(result, 'chosen').every((v) => !v || v === value)],
-  [/both proposers learn it/, ({ nodes }) => Boolean(nodes.P1.chosen && nodes.P2.chosen)],
-  [/(\w+) does not learn it/, ({ nodes }, name) => nodes[name].chosen === null],
+  [/(\w+) do(?:es)? not learn that/, ({ nodes }, name) => nodes[name].chosen === null],
   [/^No value is chosen/, (result) => !valuesOf(result, 'chosen').some(Boolean)],
   [/^Both red and blue/, (result) => valuesOf(result, 'acceptedValue').includes('blue')],
   [/^All 5 nodes have version (\d)/, (result, version) => valuesOf(result, 'version').every((v) => v === +version)],
   [
-    /^Only (\d) of the 5 nodes ended with version (\d)/,
-    (result, count, version) => valuesOf(result, 'version').filter((v) => v === +version).length === +count,
+    /^(.*) miss(?:es)? version (\d)/,
+    ({ nodes }, names, version) => namesIn(names).every((name) => nodes[name].version < +version),
   ],
+  [/^Nothing is published/, ({ nodes }) => nodes.A.published === 0],
   [/^Version (\d) is lost/, (result, version) => !valuesOf(result, 'version').includes(+version)],
   [
     /^Alice and Bob both have ticket (\d)/,
     ({ nodes }, n) => [nodes.Alice, nodes.Bob].every((s) => s.tickets.includes(+n)),
   ],
-  [/^Every ticket is unique|share no ticket|gets no ticket/, holdsAll],
+  [/^Every ticket is unique|more tickets than requested|gets no ticket/, holdsAll],
   [
     /^The snapshot (?:counts(?: all)?|has) \$(\d+)/,
     (result, total) => sumOf(result, 'recorded') + sumOf(result, 'inChannels') === +total,
@@ -147,21 +146,12 @@ const OUTCOMES: [RegExp, (result, ...parts: string[]) => boolean][] = [
   ],
 ]
 
-/** A field of a protocol may really be null. */
-function findFlawsBesideNullFields({ conclusion, labConclusion, keySteps, measures, run }) {
-  const hide = (text) => text.replace(/(=|instead of) null/g, '$1 none')
-  const steps = keySteps.map((step) => ({ ...step, headline: hide(step.headline) }))
-  return findFlawsOfExplanation({ conclusion: hide(conclusion), labConclusion, keySteps: steps, measures, run })
-}
-
 function expectTrueConclusionsAfterFaults(name) {
   fc.assert(
     fc.property(randomFaults, (faults) => {
       const changed = applyRandomFaults(name, faults)
       const { conclusion, result, kind, run } = changed
-      expect([kind, ...findFlawsBesideNullFields(changed), ...findUnsupportedClaims(changed)], conclusion).toEqual([
-        'own',
-      ])
+      expect([kind, ...findFlawsOfExplanation(changed), ...findUnsupportedClaims(changed)], conclusion).toEqual(['own'])
       expect([...run.end.inFlight, ...run.end.timers], 'the run goes on until nothing is pending').toEqual([])
       // The result has only the final verdicts, but an overload or a deadlock can end.
       const hadViolation = run.recording.verdictChanges.some((step) => step.verdicts.some(({ holds }) => !holds))
@@ -214,7 +204,7 @@ describe('a protocol of one’s own', () => {
     ['returns a number', 'conclusion: () => 7', /must be a string, but it is 7/],
     ['returns a promise', `conclusion: () => Promise.resolve('x')`, /has an error in line 3: Promise is not available/],
     ['returns a huge text', `conclusion: () => 'word '.repeat(100000)`, /^(word ){51}.{1,5}$/],
-    ['returns nothing', 'conclusion() {}', /nothing left to do.*B set log to \[1\] when the message “hello”/],
+    ['returns nothing', 'conclusion() {}', /nothing left to do, because no message or timer/],
   ])('has a conclusion that %s', (_, member, expected) => {
     expect(conclude(`${HELLO} ${member}`)).toMatch(expected)
   })
@@ -223,7 +213,7 @@ describe('a protocol of one’s own', () => {
     const members = `${HELLO} onMessage(state) { state.log.push(1); state.seen = true },
       invariants: { Fine: () => true, Unseen: ([, b]) => !b.seen }`
     expect(conclude(members)).toBe(
-      'The invariant Unseen is violated, because B set log to [1] and seen to true when the message “hello” from A to B arrived. Now B has seen = true.',
+      'The invariant Unseen is violated, because B set log to [1] and seen to true when the message “hello” from A arrived.',
     )
   })
 
@@ -231,12 +221,27 @@ describe('a protocol of one’s own', () => {
     expect(conclude(HELLO, { actions: [drop(1, 1)] })).toBe(
       'B ends with log = [] instead of [1], because the message “hello” from A to B was lost.',
     )
-    expect(conclude(HELLO, { actions: [crash('A', 1)] })).toMatch(/crash of .*A does not change the outcome\.$/)
+    expect(conclude(HELLO, { actions: [crash('A', 1)] })).not.toContain('crash')
   })
 
-  test('does not keep a conclusion that blames a harmless fault', () => {
-    const member = `conclusion: (all, { faults }) => '*The run is over*' + (faults[0] ? ', because ' + faults[0].text : '')`
-    expect(conclude(`${HELLO} ${member}`, { actions: [crash('A', 1)] })).toMatch(/^The run is over\. The crash of/)
+  test('gets only the faults that have changed its result', () => {
+    const members = `${HELLO} conclusion: ([, b]) => '*[B] has ' + b.log.length + ' entries*, because [A] sends once'`
+    expect(conclude(members, { actions: [crash('A', 1)] })).toBe('B has 1 entries, because A sends once.')
+    expect(conclude(members, { actions: [crash('B', 1)] })).toBe('B has 0 entries, because B crashed. A sends once.')
+  })
+
+  test.each([
+    ['names a fault', '*The run is over*, because [B] crashed'],
+    ['has two sentences', '*The run is over*, because all is done. Nothing is left'],
+    ['has more than 40 words', `*The run is over*, because ${'a b c '.repeat(15)}d`],
+  ])('keeps a text that %s as it was written', (_, text) => {
+    const conclusion = conclude(`${HELLO} conclusion: () => '${text}'`, { actions: [crash('B', 1)] })
+    expect(conclusion).toBe(`${text.replace(/[*[\]]/g, '')}.`)
+  })
+
+  test('compares the whole of a field that the table shortens', () => {
+    const members = `${HELLO} init: () => ({ log: Array(30).fill(0) })`
+    expect(conclude(members, { actions: [drop(1, 1)] })).toMatch(/^B ends with log = .*was lost\.$/)
   })
 
   test('names an invariant that is false from the start', () => {

@@ -11,33 +11,33 @@ function actAtEnd(name, added, actions = []) {
     actions = [...actions, { ...action, at_step: changeLesson(name, { actions }).run.recording.length }]
   return changeLesson(name, { actions })
 }
-const measureOf = ({ measures }, name) => measures.find(({ label }) => label === name)
 const stabilize = (node) => ({ do: 'stabilize', node })
 
 test('a node that joined before its predecessor crashed is unreachable', () => {
   const changed = actAtEnd('chord-join-50', [{ do: 'crash', node: 44 }])
-  expect(measureOf(changed, 'Node 50')).toMatchObject({
-    value: 'Unreachable',
+  expect(changed.outcome.find(({ id }) => id === 'join:50')).toMatchObject({
+    reading: { text: 'Unreachable' },
     note: { title: 'Node 50 is unreachable' },
   })
 })
 
 test('a node that was never notified has not completed its join', () => {
   const changed = dropInLesson('chord-join-50', ({ message }) => message.kind === 'notify' && message.node === 44)
-  expect(measureOf(changed, 'Node 50').value).toBe('No predecessor')
+  expect(changed.reading('join:50')).toBe('No predecessor')
 })
 
 test('a suggestion does not name a path that a join has changed since', () => {
   const changed = actAtEnd('chord-key-mapping', [{ do: 'join', node: 63, via: 8 }, stabilize(63), stabilize(58)])
-  expect(changed.suggestion.question).toBe('What is lost if node 63 crashes?')
+  expect(changed.suggestion.question).toBe('Which keys become unavailable if node 63 crashes?')
 })
 
 test('a crash after a lost transfer is answered with the keys of the crashed node', () => {
   const dropped = dropInLesson('chord-join-50', ({ message }) => message.kind === 'transfer')
   const drop = dropped.run.scenario.actions.at(-1)
   const changed = actAtEnd('chord-join-50', [{ do: 'crash', node: 58 }], [drop])
-  expect(changed.conclusion).toContain('Keys 53 and 55 are unavailable')
-  expect(measureOf(changed, 'Keys on live nodes').note.text).toContain('Another 2 keys were lost in a transfer')
+  expect(changed.answer('unavailableKeys')).toContain('Keys 53 and 55 are unavailable')
+  const { note } = changed.outcome.find(({ id }) => id === 'unavailableKeys')
+  expect(note.text).toContain('Another 2 keys were lost in a transfer')
 })
 
 test('a lookup of 0 hops says that its node is responsible for the key', () => {
@@ -55,8 +55,8 @@ test('an iterative lookup draws one numbered request from its first node to each
 
 test('the table shows the value that last write wins discards', () => {
   const changed = changeLesson('quorum-siblings', { config: { versions: 'timestamp' } })
-  expect(measureOf(changeLesson('quorum-siblings'), 'First value read').value).toContain('book')
-  expect(measureOf(changed, 'First value read').value).toBe('pen')
+  expect(changeLesson('quorum-siblings').reading('read:2')).toContain('book')
+  expect(changed.reading('read:2')).toBe('pen')
 })
 
 test('a master that crashes right after its election is shown as a former leader', () => {
@@ -90,7 +90,7 @@ test('a node that has left and begins to join again has not joined yet', () => {
     { do: 'leave', node: 44 },
     { do: 'join', node: 44, via: 8 },
   ])
-  expect(measureOf(changed, 'Node 44').value).toBe('Not joined')
+  expect(changed.reading('join:44')).toBe('Not joined')
 })
 
 test('an iterative lookup that asks a node again after a timeout draws as many hops as it reports', () => {
@@ -111,7 +111,7 @@ test('after an added agent, Continue stops while the shares can still be compare
   const { actions } = added.run.scenario
   const continued = changeLesson('mesos-drf-contended', { actions, edit: (old) => ({ ...old, until_ms }) })
   // A runs 5 tasks with 20 of 34 GB, and B runs 4 tasks with 12 of 17 CPUs.
-  expect(continued.conclusion).toMatch(/no further task fits now.* A 59%, B 71%/)
+  expect(continued.answer(added.suggestion.measure)).toMatch(/A 59%, B 71%.*lowest dominant share/)
   expect(continued.show).toEqual({ drf: true })
 })
 
@@ -124,9 +124,7 @@ test('a repeated map task explains the reducer that has already finished', { tag
 })
 
 test('32 ms of a 10 s job are not the effect of fewer workers', () => {
-  expect(changeLesson('mapreduce-word-count', { config: { workers: 2 } }).conclusion).toContain(
-    'in about the same time',
-  )
+  expect(changeLesson('mapreduce-word-count', { config: { workers: 2 } }).conclusion).not.toMatch(/instead of|workers/)
 })
 
 test('a joining node whose successor leaves does not break the ring, and joins again after a restart', {
@@ -134,16 +132,16 @@ test('a joining node whose successor leaves does not break the ring, and joins a
 }, () => {
   const leave = { do: 'leave', node: 58, at_step: 7 }
   const left = changeLesson('chord-join-50', { actions: [leave] })
-  expect(left.conclusion).toMatch(/^Node 50 cannot finish joining/)
-  expect(measureOf(left, 'Ring').value).toBe('Closed')
+  expect(left.conclusion).toMatch(/Node 50 has not finished joining/)
+  expect(left.reading('ring')).toBe('Closed')
   const rejoined = actAtEnd('chord-join-50', left.suggestion.actions, [leave])
-  expect(rejoined.conclusion).toMatch(/^Node 50 has joined between nodes 44 and 4/)
+  expect(rejoined.conclusion).toMatch(/^Node 50 has joined.* nodes 44 and 4/)
   expect(rejoined.keySteps.map(({ label }) => label)).toContain('Node 50 restarts')
 })
 
-test('a first read is not compared with an original run that has only one read', () => {
+test('an added read has its own value, and is not a cause of anything', () => {
   const edit = (old) => ({ ...old, actions: [...old.actions, old.actions.findLast((action) => action.do === 'get')] })
   const changed = changeLesson('quorum-put-at-3-get-at-3', { edit })
-  expect(measureOf(changed, 'Successful reads').value).toBe('2 of 2')
-  expect(measureOf(changed, 'First value read')).toBeUndefined()
+  expect([changed.reading('read:7'), changed.reading('read:8')]).toEqual(['v2', 'v2'])
+  expect(changed.tested.experiments.filter(({ changes }) => changes[0].isByUser)).toEqual([])
 })

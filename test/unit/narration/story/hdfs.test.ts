@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
@@ -14,27 +15,47 @@ const crash = (node, at_step) => ({ actions: [{ do: 'crash', node, at_step }] })
 
 describe('the conclusion of an HDFS run', () => {
   test.each([
-    ['write', crash('w4', 17), /write of book.txt succeeded.*w4 was down: w3 timed out.*3 replicas again.*blk_1/],
-    ['write', crash('namenode', 21), /write of book.txt failed, because the namenode was down.*read.*failed too/],
-    ['write', crash('w1', 6), /write of book.txt failed, because w1 was down and could not start it/],
-    ['write', crash('client', 16), /read of book.txt failed, because the client was down/],
-    ['silent', crash('w4', 57), /blk_1 was unavailable for 24 s.*w1, w3 and w4.*then w3 recovered.*copied/],
-    ['read', { config: { replication: 1 } }, /read of book.txt failed.*only replica of blk_1 was on w1.*re-replicated/],
-    ['write', { config: { replication: 4 } }, /4 replicas in more than one rack/],
-    [
-      'read',
-      crash('w1', 59),
-      /crash of node w1 does not change the outcome, because w1 crashes in this scenario anyway/,
-    ],
-    ['append', {}, /w4 was down.*“rec 4” is duplicated/],
-    ['append', crash('w2', 36), /append to log.txt succeeded.*lease of w2/],
+    ['write', crash('w4', 17), /write of book.txt succeeds after.*w4 crashed. Node w3 waited 10.3 s for w4/],
+    ['write', crash('namenode', 21), /write of book.txt fails, because the namenode crashed/],
+    ['write', crash('w1', 6), /write of book.txt fails, because node w1 crashed.*could not start/],
+    ['write', crash('w1', 17), /write of book.txt fails after 64 bytes, because node w1 crashed/],
+    ['write', crash('client', 16), /read of book.txt fails, because the client crashed/],
+    ['silent', crash('w4', 57), /blk_1 is unavailable for 24 s.*until w3 was back/],
+    ['write', { config: { replication: 4 } }, /4 live replicas instead of 3.*tolerates 3 datanode failures/],
+    ['append', {}, /“rec 4” is stored more than once, because node w4 crashed.*retry/],
+    ['append', crash('w1', 36), /“rec 2” is stored more than once, because node w1 crashed\./],
+    ['append', crash('w2', 36), /append to log.txt succeeds.*lease of w2/],
   ])('of %s with %j gives the outcome and the cause', { tags: ['slow'] }, (name, change, expected) => {
     const changed = changeLesson(`mapreduce-hdfs-${name}`, change)
     expect(changed.conclusion).toMatch(expected)
     expect(findFlawsOfExplanation(changed)).toEqual([])
   })
 
-  describe('names the simplification that a block survives the crash of its sender', { tags: ['slow'] }, () => {
+  test.each([
+    ['write', /^Every available block survives a rack failure, because .* at least two racks/],
+    ['read', /^The 3rd read of book.txt fails.*only replica of blk_1 is on w1/],
+    ['append', /^No record is stored more than once, because no append was retried/],
+    ['rebalance', /^Datanode w5 receives 2 blocks instead of 4, because .* 32%/],
+  ])('answers the question at the end of the lesson %s', { tags: ['slow'] }, (lesson, expected) => {
+    const name = `mapreduce-hdfs-${lesson}`
+    const { measure, rerun } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8')).lesson.suggestion
+    expect(changeLesson(name, { config: rerun.config }).answer(measure)).toMatch(expected)
+  })
+
+  test.each([
+    [{ do: 'write', file: 'a.txt', bytes: 100 }, /^The write of a.txt succeeds, because .* in 2 blocks/],
+    [{ do: 'append', file: 'book.txt', bytes: 5 }, /^The append to book.txt succeeds, because .* offset 160/],
+    [{ do: 'read', file: 'x.txt', offset: 0, length: 4 }, /^The read of x.txt fails, because x.txt does not exist/],
+    [{ do: 'rebalance' }, /^The balancer moves 0 blocks, because .* already close to the mean/],
+  ])('starts with the request %j, which gets no column', (request, expected) => {
+    const at_step = changeLesson('mapreduce-hdfs-write').recording.length
+    const { conclusion, causes } = changeLesson('mapreduce-hdfs-write', { actions: [{ ...request, at_step }] })
+    expect(conclusion).toMatch(expected)
+    expect(causes).toEqual([])
+  })
+
+  describe('leaves to a key step that a block survives the crash of its sender', { tags: ['slow'] }, () => {
+    const findCaveat = ({ keySteps }) => keySteps.find(({ label }) => label === 'Simplification')
     const findTransfer = (name, kind) =>
       changeLesson(name).run.recording.messages.find(
         ({ from, to, message }) => Object(message).kind === kind && from !== to && String(from).includes('w'),
@@ -50,7 +71,7 @@ describe('the conclusion of an HDFS run', () => {
     ])('in %s, for a message of kind %s', (name, kind) => {
       const { from, sentStep } = findTransfer(name, kind)
       const changed = changeLesson(name, crash(/w\d/.exec(String(from))[0], sentStep))
-      expect(changed.conclusion).toMatch(/Simplification: (blk_\d+|a record) reached .+ although its sender .+ crashed/)
+      expect(findCaveat(changed).headline).toMatch(/(blk_\d+|a record) reaches .+ although its sender .+ has crashed/)
       expect(findFlawsOfExplanation(changed)).toEqual([])
     })
 
@@ -58,8 +79,7 @@ describe('the conclusion of an HDFS run', () => {
       const { id, from, to, sentStep, endStep } = findTransfer('mapreduce-hdfs-write', 'write')
       const drop = { do: 'drop', message: id, at_step: sentStep + 1 }
       const changes = [crash(from, endStep), crash(to, sentStep), { actions: [...crash(from, sentStep).actions, drop] }]
-      for (const change of changes)
-        expect(changeLesson('mapreduce-hdfs-write', change).conclusion).not.toContain('Simplification')
+      for (const change of changes) expect(findCaveat(changeLesson('mapreduce-hdfs-write', change))).toBeUndefined()
     })
   })
 
@@ -73,20 +93,22 @@ describe('the conclusion of an HDFS run', () => {
     (lesson, replication) => {
       const [name, config] = [`mapreduce-hdfs-${lesson}`, { replication }]
       const { conclusion, suggestion, recording } = changeLesson(name, { config })
-      expect(conclusion).toMatch(/^With \d replicas? per block instead of 3, .* can now make a file unreadable/)
+      expect(conclusion).toMatch(/^Every block has \d live replicas? instead of 3, because the replication factor is/)
       expect(suggestion.actions).toHaveLength(replication)
       const actions = suggestion.actions.map((action, i) => ({ ...action, at_step: recording.length + i }))
-      expect(changeLesson(name, { config, actions }).kind).toBe('blockUnavailable')
+      const crashed = changeLesson(name, { config, actions })
+      expect(crashed.kind).toBe('blockUnavailable')
+      expect(findFlawsOfExplanation(crashed)).toEqual([])
     },
   )
 
   test('does not blame a short delay for a timeout that a crash caused', () => {
     const { recording } = changeLesson('mapreduce-hdfs-read').run
     const { id, sentStep } = recording.messages.findLast(({ message }) => Object(message).kind === 'locate')
-    const actions = [{ do: 'delay', message: id, ms: 50, at_step: sentStep }]
-    expect(changeLesson('mapreduce-hdfs-read', { actions }).labConclusion).toMatch(
-      /9.6 s instead of 9.5 s, because the message [^:]* was delayed\./,
-    )
+    const changed = changeLesson('mapreduce-hdfs-read', {
+      actions: [{ do: 'delay', message: id, ms: 50, at_step: sentStep }],
+    })
+    expect(changed.conclusion).toMatch(/after 9.6 s instead of \d+ ms, because node w1 crashed/)
   })
 
   test.each([...LESSONS, 'mapreduce-challenge-lost-block'])('of %s has no flaw', { tags: ['slow'] }, (name) => {
@@ -102,7 +124,7 @@ describe('the conclusion of an HDFS run', () => {
       const isUp = (node) => run.end.status(node) === 'up'
       const counts = Object(result).blocks.map(({ replicas }) => replicas.filter(isUp).length)
       if (conclusion.includes('Every block has')) expect(Math.min(...counts)).toBeGreaterThanOrEqual(replication)
-      if (kind === 'maintenanceDisturbed' || kind === 'guaranteeLost') expect(counts).not.toContain(0)
+      if (kind === 'crashTolerance') expect(counts).not.toContain(0)
       if (run.end.networkPartition !== undefined) return
       if (kind === 'blockUnavailable') expect(counts).toContain(0)
       if (kind === 'namenodeUnavailable') expect(isUp('namenode')).toBe(false)
@@ -131,7 +153,7 @@ test('a conclusion about the user’s read shows that read, and not a later read
   const at_step = changeLesson('mapreduce-hdfs-read').keySteps[2].step
   const actions = [{ do: 'read', file: 'book.txt', offset: 100, length: 100, at_step }]
   const { conclusion, moment, run } = changeLesson('mapreduce-hdfs-read', { actions })
-  expect(conclusion).toContain('it returned 28 bytes')
+  expect(conclusion).toContain('returns 28 bytes')
   expect(run.recording.step(moment.step).facts).toContainEqual(expect.objectContaining({ kind: 'fileRead', bytes: 28 }))
 })
 
@@ -145,15 +167,18 @@ test('a conclusion about the user’s retried read shows that read', () => {
 test('a replica that is down too is not said to have served a read', () => {
   const at_step = changeLesson('mapreduce-hdfs-read').recording.operationRecords.at(-3).invokedStep
   const actions = ['w1', 'w3'].map((node, i) => ({ do: 'crash', node, at_step: at_step + i }))
-  expect(changeLesson('mapreduce-hdfs-read', { actions }).conclusion).toContain('on w3, which did not reply either')
+  expect(changeLesson('mapreduce-hdfs-read', { actions }).conclusion).toContain('the first of 2 timeouts')
 })
 
-test('the repair is not credited to a deleted block or to a crashed datanode', () => {
-  const at_step = changeLesson('mapreduce-hdfs-silent').keySteps[3].step
-  const { labConclusion: conclusion } = changeLesson('mapreduce-hdfs-silent', {
-    actions: [{ do: 'crash', node: 'w2', at_step }],
-  })
-  expect(conclusion.split(' dead and had ')[1]).toBe('2 blocks copied to w5 and w6.')
+test('the outcome has the live replicas of each block, also of a file that is still open', () => {
+  const changed = changeLesson('mapreduce-hdfs-write', crash('namenode', 33))
+  expect([1, 2, 3].map((position) => changed.reading(`replicas:book.txt ${position}`))).toEqual(['3', '3', undefined])
+})
+
+test('an HDFS partition is not blamed alone for a timeout that the lesson’s crash causes too', () => {
+  const groups = [['w1'], ['w2', 'w3', 'w4', 'w5', 'w6', 'client', 'master', 'namenode']]
+  const { conclusion } = changeLesson('mapreduce-hdfs-read', { actions: [{ do: 'partition', groups, at_step: 65 }] })
+  expect(conclusion).toMatch(/9.5 s instead of 200 ms.*w1 crashed and .* isolated node w1 \(either alone is enough\)/)
 })
 
 test('a move from a crashed datanode is only ordered', () => {

@@ -21,38 +21,67 @@ function followSuggestion(name, change) {
 
 const crash = (...nodes) => ({ actions: nodes.map((node, at_step) => ({ do: 'crash', node, at_step })) })
 const disable = (rule, config?) => ({ config, edit: (file) => ({ ...file, without: [rule] }) })
-const STALE_READ = /^A read can miss an acknowledged write/
+const STALE_READ = /^No re.*, but a read can miss an acknowledged write/
 
 test.each([
-  ['quorum-overlap', { config: { w: 1 } }, /^A read can miss .* W \+ R = 1 \+ 2 .* only lucky/, 'staleRead'],
+  ['quorum-overlap', { config: { w: 1 } }, /^No read was stale, but a read can miss .* W \+ R = 1 \+ 2/, 'staleRead'],
   ['quorum-merkle', { config: { r: 1 } }, STALE_READ, 'staleRead'],
   ['quorum-put-k14', { config: { sloppy: true } }, STALE_READ, 'staleRead'],
   ['quorum-put-k14', { config: { unreachable: 'answerLocal' } }, STALE_READ, 'staleRead'],
-  ['quorum-challenge-old-value', { config: { scheme: 'leader' } }, /^A failover can lose/, 'staleRead'],
-  ['quorum-challenge-old-value', { config: { w: 3 } }, /^The next write would fail if one replica/, 'writeFails'],
-  ['quorum-challenge-old-value', crash('N1'), /^The next read would fail if one more replica/, 'readFails'],
-  ['quorum-sliders', { actions: [{ do: 'wipe', node: 'N2', at_step: 15 }] }, /^A new read .* v1/, 'staleRead'],
-  ['raft-request', crash('S4', 'S5'), /^One more crash would stop all commits.* S4 and S5/, 'noMajority'],
-  ['raft-request', { config: { servers: ['S1', 'S2', 'S3', 'S4'] } }, /^Two crashes would .* 3 of 4/, 'noMajority'],
-  ['raft-request', { config: { servers: ['S1', 'S2'] } }, /^One crash would .* 2 of 2/, 'noMajority'],
-  ['raft-election', disable('vote.once'), /^Two leaders can win the same term.* only lucky/, 'safetyViolated'],
-  ['raft-retry', disable('restart.vote'), /^Two leaders can win the same term/, 'safetyViolated'],
-  ['raft-request', disable('vote.complete'), /^A committed entry can be lost/, 'safetyViolated'],
-  ['raft-request', disable('serve.confirm', { readIndex: true }), /^A read can be stale/, 'safetyViolated'],
+  ['quorum-challenge-old-value', { config: { scheme: 'leader' } }, /but a failover can lose/, 'staleRead'],
+  ['quorum-challenge-old-value', { config: { w: 3 } }, /but a new write .* no replica to spare/, 'writeFails'],
+  ['quorum-challenge-old-value', crash('N1'), /but a new read .* no replica to spare.*N1 crashed/, 'readFails'],
+  ['quorum-sliders', { actions: [{ do: 'wipe', node: 'N2', at_step: 15 }] }, /but a new read .* v1/, 'staleRead'],
 ])(
   'a lucky run of %s names its risk first, and suggests the failure (%#)',
   { tags: ['slow'] },
   (name, change, risk, failure) => {
     const changed = changeLesson(name, change)
     expect(changed.conclusion).toMatch(risk)
-    expect(changed.run.experiments.filter((one) => one.change.isByUser && !one.matters)).toEqual([])
+    expect(changed.tested.experiments.filter((one) => one.changes[0].isByUser && one.differences.length === 0)).toEqual(
+      [],
+    )
     expect(findUnsupportedClaims(changed)).toEqual([])
     expect(followSuggestion(name, change).kind).toBe(failure)
   },
 )
 
 test('a repeated run keeps a read behind the write that it has waited for', { tags: ['slow'] }, () => {
-  const { run } = followSuggestion('quorum-overlap', { config: { w: 1 } })
-  const refusal = run.experiments.find(({ change }) => change.action?.do === 'refuse')
+  const { causes } = followSuggestion('quorum-overlap', { config: { w: 1 } })
+  const refusal = causes.find(({ change }) => change.includes('refused'))
   expect(refusal.matters).toBe(false)
 })
+
+test.each([
+  [
+    'raft-request',
+    crash('S4', 'S5'),
+    /^Leader S. has a majority, but one more crash would stop all commits.* S4 and (node )?S5/,
+    /^No leader can commit/,
+  ],
+  [
+    'raft-request',
+    { config: { servers: ['S1', 'S2', 'S3', 'S4'] } },
+    /tolerate 1 crash instead of 2.* 3 of 4/,
+    /^No leader can commit/,
+  ],
+  [
+    'raft-request',
+    { config: { servers: ['S1', 'S2'] } },
+    /but one crash would stop all commits.* 2 of 2/,
+    /^No leader can commit/,
+  ],
+  ['raft-election', disable('vote.once'), /^Two leaders can win the same term.* vote twice/, /is violated/],
+  ['raft-retry', disable('restart.vote'), /^Two leaders can win the same term/, /is violated/],
+  ['raft-request', disable('vote.complete'), /^A committed entry can be lost/, /is violated/],
+  ['raft-request', disable('serve.confirm', { readIndex: true }), /^A read can be stale/, /is violated/],
+])(
+  'a weakened cluster in %s names its risk, and suggests the failure (%#)',
+  { tags: ['slow'] },
+  (name, change, risk, failure) => {
+    const changed = changeLesson(name, change)
+    expect(changed.conclusion).toMatch(risk)
+    expect(findUnsupportedClaims(changed)).toEqual([])
+    expect(followSuggestion(name, change).answer(changed.suggestion.measure)).toMatch(failure)
+  },
+)

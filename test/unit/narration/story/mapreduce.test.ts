@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { remapUserActionsByEventName, withEventNames } from '../../../../src/engine/run/realignActions.ts'
@@ -22,9 +23,9 @@ const withLines = (...lines) => ({
 })
 
 test('without the combiner, the conclusion compares the pairs and the list of one word', { tags: ['slow'] }, () => {
-  const { conclusion, measures } = changeLesson(WORD_COUNT, { config: { combiner: false } })
+  const { conclusion, reading } = changeLesson(WORD_COUNT, { config: { combiner: false } })
   expect(conclusion).toMatch(/26 pairs instead of 16.*"rose" gets \[1, 1, 1, 1\] instead of \[1, 3\]/)
-  expect(measures).toContainEqual({ label: 'Bytes shuffled', value: '169' })
+  expect(reading('bytesShuffled')).toBe('169')
 })
 
 test('a user’s text keeps the phases of word count and follows its most instructive word', { tags: ['slow'] }, () => {
@@ -32,7 +33,7 @@ test('a user’s text keeps the phases of word count and follows its most instru
     WORD_COUNT,
     withLines('the cat sat on the mat', 'the dog ate my homework', 'the end'),
   )
-  expect(conclusion).toMatch(/13 words.*10 different.*most frequent word, "the".*\[1, 1, 2\] to reducer 2/)
+  expect(conclusion).toMatch(/13 words.*10 different.*total of "the" is 4.*\[1, 1, 2\] to reducer 2/)
   expect(keySteps.map(({ label }) => label)).toEqual([
     'Input',
     'Placement',
@@ -54,19 +55,21 @@ test('a text without words gives an empty output', () => {
 
 test('a finished map task runs again, because its output was on the crashed worker', { tags: ['slow'] }, () => {
   expect(changeLesson(WORD_COUNT, crash('w2', 91)).conclusion).toMatch(
-    /w2 crashed.*correct output 5.1 s later.*local disk of w2, so map task 1 ran again on w3; reducer 1 moved to w4/,
+    /correct output after 15.2 s instead of 10.1 s.*w2 crashed.*local disk of w2, so map task 1 ran again on w3/,
   )
 })
 
 test('a job fails if the only replica of its input is on a crashed worker', () => {
   const { conclusion, run } = changeLesson('mapreduce-hello-world', crash('w2', 23))
   expect(conclusion).toMatch(
-    /fails, because the only replica of file02 \(split 1\) is on w2.*replication factor of 1.*map task 1 has failed 4 times/,
+    /fails, because node w2 crashed. Map task 1 failed 4 times.*file02, which is stored only on w2/,
   )
   const [stuck] = findStuckMapReduceWork(run.end, run.scenario)
   const remedy = stuck.remedy.actions.map((action, i) => ({ ...action, at_step: run.recording.length + i }))
   const actions = [...crash('w2', 23).actions, ...remedy]
-  expect(changeLesson('mapreduce-hello-world', { actions }).conclusion).toMatch(/correct output.*submitted it again/)
+  expect(changeLesson('mapreduce-hello-world', { actions }).conclusion).toMatch(
+    /correct output.*submitted the job again/,
+  )
 })
 
 test.each([
@@ -88,7 +91,7 @@ test.each([
 test('a lower replication factor is a lost guarantee, and the suggested crash shows it', { tags: ['slow'] }, () => {
   const config = { replication: 1 }
   const { conclusion, suggestion, recording } = changeLesson(WORD_COUNT, { config })
-  expect(conclusion).toMatch(/^With 1 replica of each block, the crash of 1 worker can now make .* unreadable/)
+  expect(conclusion).toMatch(/with 1 live replica instead of 2/)
   const actions = suggestion.actions.map((action) => ({ ...action, at_step: recording.length }))
   expect(changeLesson(WORD_COUNT, { config, actions }).kind).toBe('outputUnavailable')
 })
@@ -123,8 +126,45 @@ test('a restarted job tells every crash and counts all attempts of its failed ru
   ])
   expect(headlineOf(changed, 'w1 marked dead')).toContain('marks w1 and w2 dead')
   const taskCount = 7
-  expect(changed.measures[1].value).toBe(String(changed.result.attempts.length - taskCount))
+  expect(changed.reading('wastedAttempts')).toBe(String(changed.result.attempts.length - taskCount))
   expect(headlineOf(changed, 'Map')).toMatch(/runs again on w1, because a restarted job keeps no map output/)
+})
+
+test('a job needs one of the two workers that hold a block', { tags: ['slow'] }, () => {
+  expect(withRemedy([...crash('w1', 91).actions, ...crash('w2', 92).actions]).answer('job')).toMatch(
+    /correct output, because node w1 and node w2 recovered \(either alone is enough\)/,
+  )
+})
+
+test('only the built-in word count is called correct, and a sum of strings is in doubt', { tags: ['slow'] }, () => {
+  const withCount = (one) => {
+    const job = {
+      map: `(file, line) => line.split(' ').map((word) => [word, ${one}])`,
+      reduce: '(key, values) => values.reduce((a, b) => a + b)',
+    }
+    return changeLesson(WORD_COUNT, { config: { job } })
+  }
+  const strings = withCount("'1'")
+  expect([changeLesson(WORD_COUNT), withCount('1'), strings].map(({ reading }) => reading('job'))).toEqual([
+    'Correct',
+    'Finishes',
+    'May be wrong',
+  ])
+  expect(strings.conclusion).toMatch(/, "1+"\), may be wrong, because map emits a number as a string/)
+  expect(headlineOf(strings, 'Shuffle')).toContain('["1", "111"]')
+})
+
+test.each([
+  ['mapreduce-hdfs-cluster', /^3 of 3 map tasks read locally/],
+  ['mapreduce-placement', /^4 of 4 map tasks read locally instead of 3/],
+  ['mapreduce-block-boundary', /^3 of 5 map tasks get no line/],
+  ['mapreduce-pairs', /^The job writes 2 output files.*"a" and "c" to reducer 1/],
+  ['mapreduce-average', /^The output matches a sequential run/],
+  ['mapreduce-slow-worker', /after 22 s instead of 12 s.*map task 3 on the slow worker w4/],
+  ['mapreduce-text-file', /after 18.4 s instead of 18.3 s/],
+])('the conclusion answers the question of %s', { tags: ['slow'] }, (name, expected) => {
+  const { rerun, measure } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8')).lesson.suggestion
+  expect(changeLesson(name, { config: rerun.config }).answer(measure)).toMatch(expected)
 })
 
 test('a master that aborts the job is said to have recovered', { tags: ['slow'] }, () => {
@@ -137,10 +177,10 @@ test('the key steps name the tasks that run again, and why', { tags: ['slow'] },
   expect(headlineOf(changed, 'Map')).toMatch(/Map task 0 runs again on w2, because its work on w1 is lost/)
 })
 
-test('after a crash, the conclusion still tells the effect of the combiner', { tags: ['slow'] }, () => {
-  expect(changeLesson(WORD_COUNT, { ...crash('w1', 91), config: { combiner: false } }).conclusion).toMatch(
-    /crash of node w1.*map task 0 moved to w2.*“no combiner”, the reducers receive 16 pairs instead of 26/,
-  )
+test('after a crash, the table still shows the effect of the combiner', { tags: ['slow'] }, () => {
+  const { conclusion, causes } = changeLesson(WORD_COUNT, { ...crash('w1', 91), config: { combiner: false } })
+  expect(conclusion).toMatch(/w1 crashed.*map task 0 ran again on w2/)
+  expect(causes[1].differences).toContainEqual({ measure: 'Pairs shuffled', value: '26', without: '16' })
 })
 
 test('a dropped map output is fetched again in a key step of its own', { tags: ['slow'] }, () => {
@@ -229,7 +269,7 @@ test('the conclusion of a randomly changed job agrees with its result', { tags: 
       for (const [, node] of conclusion.matchAll(/(w\d|master|namenode|client)(?:, which)? crashed/g))
         expect(run.scenario.actions).toContainEqual(expect.objectContaining({ do: 'crash', node }))
       const attempts = result.jobs?.flatMap((job) => job.attempts) ?? result.attempts
-      for (const [, task, node] of conclusion.matchAll(/map task (\d+) (?:ran again on|moved to) (w\d)/g))
+      for (const [, task, node] of conclusion.matchAll(/map task (\d+) ran again on (w\d)/g))
         expect(attempts).toContainEqual(expect.objectContaining({ task: `m${task}`, node, state: 'done' }))
     }),
     { numRuns: 30 },
@@ -239,6 +279,6 @@ test('the conclusion of a randomly changed job agrees with its result', { tags: 
 test('a changed combiner does not hide the effect of a slow worker', () => {
   const actions = [{ do: 'slow', node: 'w1', factor: 8, at_step: 35 }]
   const changed = changeLesson('mapreduce-word-count', { config: { combiner: false }, actions })
-  expect(changed.conclusion).toMatch(/slow worker w1.*“no combiner”, the reducers receive 16 pairs instead of 26/)
+  expect(changed.conclusion).toMatch(/w1 ran slowly.*slow worker w1/)
   expect(findFlawsOfExplanation(changed)).toEqual([])
 })

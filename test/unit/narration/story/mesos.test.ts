@@ -35,14 +35,14 @@ describe('the conclusion of a Mesos run', () => {
       actions: [{ do: 'crash', node: 'S1', at_step: 21 }],
     })
     expect(conclusion).toMatch(
-      /^Hadoop’s task H1 and MPI’s task M1 were lost on S1 and then ran on S2\..*90 s.*97 s instead of 7 s/,
+      /97 s instead of 7 s, because S1 crashed\..*S1 dead at 90 s.*tasks H1 and M1 then ran on S2/,
     )
     expect(keySteps.map(({ label }) => label)).toEqual(expect.arrayContaining(['Marked dead', 'Task lost', 'Retry']))
   })
 
   it('names only the task of the crashed agent', () => {
     const { conclusion } = changeLesson('mesos-two-frameworks', { actions: [{ do: 'crash', node: 'S2', at_step: 25 }] })
-    expect(conclusion).toMatch(/^Hadoop’s task H2 was lost on S2 and then ran on S1\..*5 missed reports.*96 s/)
+    expect(conclusion).toMatch(/96 s.*S2 crashed.*5 missed reports, and task H2 then ran on S1/)
   })
 
   it.each([{ wait_s: 0 }, { policy: 'greedy' }])('explains the loss of data locality with %o', (setting) => {
@@ -50,26 +50,30 @@ describe('the conclusion of a Mesos run', () => {
       'mesos-blue-file',
       editFramework('Hadoop', () => setting),
     )
-    expect(conclusion).toMatch(
-      /^Hadoop’s task H1 ran without data locality on S1, because Hadoop does not wait.*as before/,
-    )
+    expect(conclusion).toMatch(/^Hadoop’s task H1 runs on S1 without data locality, because Hadoop does not wait/)
   })
 
   it('compares an oversized task with the largest agent', { tags: ['slow'] }, () => {
     const edit = editFramework('MPI', ({ tasks }) => ({ tasks: [{ ...tasks[0], cpus: 20 }] }))
     expect(changeLesson('mesos-two-frameworks', edit).conclusion).toMatch(
-      /^MPI’s task M1 cannot run, because it needs 20 CPUs.*S3, has 16 CPUs/,
+      /^MPI’s task M1 cannot run, because task M1 needs 20 CPUs.*S3, has 16 CPUs/,
     )
   })
 
   it('lets Torch use all four GPUs, as the lesson answers', { tags: ['slow'] }, () => {
     const task = { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 }
-    const { result, kind } = actAfterLaunches('mesos-gpus', 6, { do: 'submit', framework: 'Torch', task })
+    const { result, answer, causes, conclusion } = actAfterLaunches('mesos-gpus', 6, {
+      do: 'submit',
+      framework: 'Torch',
+      task,
+    })
     const torch = result.tasks.filter(({ framework }) => framework === 'Torch')
     expect(Math.max(...torch.map(({ started_us }) => started_us))).toBeLessThan(
       Math.min(...torch.map(({ ended_us }) => ended_us)),
     )
-    expect(kind).toBe('hadResources')
+    expect(answer('shares')).toContain('Torch 100%')
+    expect(conclusion).toMatch(/^Torch’s last new task finishes after 18 s/)
+    expect(causes).toEqual([])
   })
 
   it('says that master 3 takes over from master 2, as the lesson answers', { tags: ['slow'] }, () => {
@@ -77,12 +81,32 @@ describe('the conclusion of a Mesos run', () => {
       ({ kind }) => kind === 'becomeLeader',
     )
     const { conclusion } = changeLesson('mesos-three-masters', { actions: [{ do: 'failMaster', at_step: step }] })
-    expect(conclusion).toMatch(/^The last task finished.*master 3 took over/)
+    expect(conclusion).toMatch(/M2 finishes after .* instead of 25 s.*master 3 took over/)
   })
 
-  it('says that a new agent stays idle if all tasks are placed', { tags: ['slow'] }, () => {
+  it('says that an agent which joins after all launches changes only the shares', { tags: ['slow'] }, () => {
     const action = { do: 'addAgent', agent: { name: 'S4', cpus: 8, mem_gb: 16 } }
-    expect(actAfterLaunches('mesos-two-frameworks', 3, action).conclusion).toContain('The new agent S4 stayed idle')
+    const { conclusion, causes } = actAfterLaunches('mesos-two-frameworks', 3, action)
+    expect(conclusion).toMatch(/^The dominant shares.*a share is a fraction of the whole cluster/)
+    expect(causes[0].differences.filter(({ measure }) => measure !== 'Dominant shares')).toEqual([])
+  })
+
+  it('does not call either fault enough if each blocks only some of the tasks', () => {
+    const actions = ['A', 'B'].map((node) => ({ do: 'crash', node, at_ms: 2500 }))
+    const { conclusion } = changeLesson('mesos-drf-contended', { actions })
+    expect(conclusion).toMatch(/^\d+ tasks cannot run, because A and B crashed\. /)
+  })
+
+  it('counts the tasks that start at once on 100 agents', { tags: ['slow'] }, () => {
+    const { answer } = changeLesson('mesos-200-agents', { config: { agents: { count: 100, cpus: 8, mem_gb: 16 } } })
+    expect(answer('startedAtOnce')).toMatch(
+      /^The agents start 550 of 600 tasks before the first task ends.*had to wait/,
+    )
+  })
+
+  it('says what happens to the tasks of agent S3, as the lesson asks', { tags: ['slow'] }, () => {
+    const { answer } = actAfterLaunches('mesos-jobs-and-tasks', 8, { do: 'crash', node: 'S3' })
+    expect(answer('relaunched')).toMatch(/^3 tasks are launched again, because S3 crashed.*then ran on S1 and S2/)
   })
 
   it.each(LESSONS)('is well formed for %s', { tags: ['slow'] }, (name) => {
@@ -103,7 +127,7 @@ describe('the conclusion of a Mesos run', () => {
         expect([...findFlawsOfExplanation(changed), ...findUnsupportedClaims(changed)]).toEqual([])
         if (kind === 'stuck') expect(result.tasks.some(({ state }) => state !== 'finished')).toBe(true)
         if (kind === 'remoteTask') expect(result.tasks.some(({ local }) => local === false)).toBe(true)
-        const seconds = /last task finished after ([\d.]+) s/.exec(conclusion)?.[1]
+        const seconds = /^The last task finishes after ([\d.]+) s/.exec(conclusion)?.[1]
         if (seconds)
           expect(
             Math.abs(Math.max(...result.tasks.map(({ ended_us }) => ended_us)) / 1e6 - Number(seconds)),
@@ -114,7 +138,7 @@ describe('the conclusion of a Mesos run', () => {
   })
 })
 
-describe('the key steps and measures of a changed Mesos run', () => {
+describe('the key steps and values of a changed Mesos run', () => {
   const headlineOf = ({ keySteps }, label) => keySteps.findLast((step) => step.label === label)?.headline
   const dropFirst = (kind) => {
     const { messages } = changeLesson('mesos-two-frameworks').run.recording
@@ -145,7 +169,8 @@ describe('the key steps and measures of a changed Mesos run', () => {
     const changed = changeLesson('mesos-drf-contended', { actions: [{ do: 'addAgent', agent, at_step }] })
     expect(headlineOf(changed, 'Next offer')).toContain('(18% vs. A’s 50%). This comparison counts the open offer to A')
     expect(headlineOf(changed, 'Next offer')).toMatch(/with tasks alone, A has \d+%\.$/)
-    expect(changed.measures[0]).toMatchObject({ value: '9 of 12', isBad: false })
+    expect(changed.reading('started')).toBe('9 of 12')
+    expect(changed.outcome.filter(({ isBad }) => isBad)).toEqual([])
     expect(headlineOf(dropFirst('accept'), 'Next offer')).not.toContain('open offer')
   })
 
@@ -160,8 +185,8 @@ describe('the key steps and measures of a changed Mesos run', () => {
   it('explain why strict priority passes over the lower share, and count the tasks of each framework', () => {
     const changed = changeLesson('mesos-drf-contended', { config: { allocator: 'priority' } })
     expect(headlineOf(changed, 'A again')).toMatch(/highest priority\. B is passed over.*\(0% vs\. 22%\)/)
-    expect(changed.measures.filter(({ isBad }) => isBad)).toEqual([])
-    expect(changed.measures).toContainEqual({ label: 'Tasks started by B', value: '1 of 6' })
+    expect(changed.outcome.filter(({ isBad }) => isBad)).toEqual([])
+    expect(changed.reading('started:B')).toBe('1 of 6')
   })
 })
 
@@ -177,7 +202,7 @@ describe('a crash that the master has not noticed', () => {
     const { milestones } = changeLesson('mesos-drf-contended').run.recording
     const { step } = milestones.filter(({ kind, args }) => kind === 'offer' && args[0] === 'A')[1]
     const { conclusion } = changeLesson('mesos-drf-contended', { actions: [{ do: 'crash', node: 'A', at_step: step }] })
-    expect(conclusion).toContain('the resources offered to A are still locked')
+    expect(conclusion).toContain('its offer to A, so the offered resources stay locked')
   })
 })
 

@@ -4,13 +4,16 @@ import { getAllFrameworkStyles } from '../../../../src/labs/mesos/model/framewor
 import { listFrameworkTaskLines } from '../../../../src/labs/mesos/model/taskLines.ts'
 import { layOutRaftStage } from '../../../../src/labs/raft/layout/raftLayout.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
-import { concludeRun, tellStoryOfRun } from '../../../../src/narration/story/tellStory.ts'
+import { concludeRun } from '../../../../src/narration/story/concludeRun.ts'
+import { tellStoryOfRun } from '../../../../src/narration/story/tellStory.ts'
 import { visibleMessages } from '../../../../src/scene/visibleMessages.ts'
 import { changeLesson, dropInLesson } from '../../../support/changedRuns.ts'
 
-const conclusionOf = ({ run }) => concludeRun(getLoadedProtocol(run.scenario.lab), run)
-const keyStepsOf = ({ run }) =>
-  tellStoryOfRun(getLoadedProtocol(run.scenario.lab), run, [], 0).map(({ definition }) => definition)
+const conclusionOf = ({ run, tested }) => concludeRun(getLoadedProtocol(run.scenario.lab), tested)
+const keyStepsOf = ({ run, tested }) =>
+  tellStoryOfRun(getLoadedProtocol(run.scenario.lab), run, [], 0, conclusionOf({ run, tested })).map(
+    ({ definition }) => definition,
+  )
 const headlinesOf = (changed) =>
   keyStepsOf(changed)
     .map(({ claim }) => claim)
@@ -34,12 +37,12 @@ test.each([
 
 test('a repair of the successor lists ends with those lists', () => {
   const changed = changeLesson('chord-replicas-15', { actions: [4, 58].map((node) => ({ do: 'stabilize', node })) })
-  expect(changed.conclusion).toMatch(/^No successor list includes the crashed node 15/)
-  expect(conclusionOf(changed).show.lists).toBe(true)
+  expect(changed.conclusion).toMatch(/^All successors and predecessors are correct/)
+  expect(changed.show.lists).toBe(true)
 })
 
 test('a broken ring also explains an unfinished finger table', () => {
-  expect(crashAtKeyStep('chord-fingers-80', 2, 96).conclusion).toContain('only 5 of its 7 fingers')
+  expect(crashAtKeyStep('chord-fingers-80', 2, 96).answer('fingers')).toContain('only 5 of its 7 fingers')
 })
 
 test('a read of NIL names the lost disk, even if the write failed', () => {
@@ -48,10 +51,10 @@ test('a read of NIL names the lost disk, even if the write failed', () => {
   )
 })
 
-test('a read of NIL during the first write is allowed, and is not the last read to return', () => {
-  const { conclusion, measures } = dropFirst('quorum-write-back', 'read')
-  expect(conclusion).toContain('NIL is allowed')
-  expect(measures.find(({ label }) => label === 'Last value read').value).toBe('1')
+test('a read of NIL during the first write is allowed, and the other read has its own value', () => {
+  const { conclusion, reading } = dropFirst('quorum-write-back', 'read')
+  expect(conclusion).toContain('No write had succeeded when the read began')
+  expect(reading('read:3')).toBe('1')
 })
 
 test('crashed replicas recover in the story before they serve a read', () => {
@@ -72,12 +75,14 @@ test('a job with other settings keeps the key step of the lesson’s crash', () 
 
 test('a move to a crashed datanode is told as a failure', () => {
   expect(headlinesOf(crashAtKeyStep('mapreduce-hdfs-rebalance', 2, 'w5'))).toMatch(
-    /cannot store it.*moves 0 blocks instead of 4 blocks, because w5 was down during a move/s,
+    /cannot store it.*moves 0 blocks, because node w5 crashed.*no confirmation from w5/s,
   )
 })
 
-test('an election that needs a recovery names that recovery', () => {
-  expect(headlinesOf(crashAtKeyStep('raft-snapshot', 1, 'S1'))).toMatch(/S3 recovers.*the recovery of S3 restored/s)
+test('an election that needs a recovery follows a key step for that recovery', () => {
+  expect(headlinesOf(crashAtKeyStep('raft-snapshot', 1, 'S1'))).toMatch(
+    /S3 recovers, so a majority.*becomes the leader/s,
+  )
 })
 
 test('a repeated candidacy is blamed on the missing votes', () => {
@@ -98,7 +103,7 @@ test('a task whose accept message is lost is not lost on an agent', () => {
     'mesos-three-masters',
     ({ from, message }) => from === 'MPI' && message.kind === 'accept',
   )
-  expect(changed.conclusion).toMatch(/lost before the launch.*loss of the message “accept/)
+  expect(changed.conclusion).toMatch(/“accept.* was lost\. The master reported the task as lost/)
 })
 
 test('a finished task says where it read its input, if the figure draws that input', () => {
@@ -145,10 +150,10 @@ test('a worker that crashes is not said to repeat its lost report', () => {
     'mapreduce-worker-crash',
     ({ message, from }) => message.kind === 'mapDone' && from === 'w3',
   )
-  expect(conclusion).toContain('went on without w3')
+  expect(conclusion).not.toContain('repeated')
 })
 
 test('a broken ring ends at a node that exists', () => {
-  const [ring] = crashAtKeyStep('chord-broken-no-ring-corrected', 1, 12).measures
-  expect(ring).toMatchObject({ value: 'Broken', evidence: [6] })
+  const ring = crashAtKeyStep('chord-broken-no-ring-corrected', 1, 12).outcome.find(({ id }) => id === 'ring')
+  expect(ring).toMatchObject({ reading: { text: 'Broken' }, evidence: [6] })
 })

@@ -1,7 +1,9 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { explain } from '../../../../src/index.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
+import { buildLeastQuorumOverlapScenario } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
   applyRandomFaults,
   changeLesson,
@@ -21,33 +23,38 @@ test.each([
   [
     'put-k14',
     { actions: [{ do: 'crash', node: 'N4', at_step: 4 }] },
-    /write of V14 times out with 1 of W = 2.*N3 refused.*N4 was down.*returns V14.*not undone on N1/,
+    /write of V14 times out with 1 of W = 2.*N4 crashed.*N3 refused the write.*no acknowledgment from N4/,
   ],
-  ['sliders', { config: { w: 3 } }, /write of v2 times out.*W = 3.*N3 was lost.*returns v2.*not undone/],
+  ['sliders', { config: { w: 3 } }, /write of v2 times out.*W = 3.*N3 was lost.*no acknowledgment from N3/],
   [
     'read-repair',
     { actions: [{ do: 'drop', message: 13, at_step: 13 }] },
-    /does not affect any result.*second read returns V14.*in N4.*every replica stores.*read repair.*N3/,
+    /second read returns the latest value V14.*overlaps the write quorum in N4/,
   ],
   [
     'sloppy',
     { actions: [{ do: 'crash', node: 'd', at_step: 10 }] },
-    /returns NIL instead of 1.*only a and c, which were down.*hint for replica a, because d is down/,
+    /returns NIL instead of 1.*node d.* crashed.*\(a and c\) does not overlap the sloppy write quorum/,
   ],
   [
     'read-repair',
     { config: { read: 'none' } },
-    /V14 is missing on 1 of 3 replicas, because N3 refused the write.*Without the setting “no read repair”, every replica stores/,
+    /V14 is missing on 1 of 3 replicas, because no later write or repair has updated N3/,
   ],
-  ['overlap', { config: { r: 1 } }, /returns V1 instead of V2.*only N2, which refused.*does not exceed N = 3/],
-  ['lost-update', {}, /returns book instead of book\+pen.*clock of client bob is behind/],
-  ['leader-lost', {}, /returns NIL instead of 1.*N1 crashed before it forwarded.*F = 0/],
-  ['new-then-old', {}, /returns NIL after an earlier read returned 1.*still in flight/],
+  ['overlap', { config: { r: 1 } }, /returns V1 instead of V2.*\(N2\) does not overlap.*W \+ R ≤ N/],
+  ['lost-update', {}, /returns book instead of book\+pen.*bob has a wrong clock.*later timestamp/],
+  ['leader-lost', {}, /returns NIL instead of 1.*N1 crashed.*without waiting for a follower.*leader N2 did not have/],
+  [
+    'lost-update',
+    { actions: [{ do: 'delay', message: 7, ms: 1042, at_step: 5 }] },
+    /returns book\+pen, but only because .* after alice, which outweighs the clock skew of 500 ms/,
+  ],
+  ['new-then-old', {}, /returns NIL after an earlier read returned 1.*delayed.*only N2 and N3/],
   ['merkle', append({ do: 'wipe', node: 'N3' }, { do: 'antiEntropy', node: 'N1', with: 'N3' }), /sends 8 values/],
   [
     'lost-copy',
     append({ do: 'wipe', node: 'N2' }),
-    /acknowledged write of value 1 is lost, because N1 and N2 lost their disks and N3 refused/,
+    /acknowledged write of value 1 is lost, because node N2 and node N1 lost their disks/,
   ],
 ])(
   'the conclusion of quorum-%s with %j gives the outcome and its cause',
@@ -91,18 +98,14 @@ test('the conclusion of a randomly changed run agrees with its result', { tags: 
   fc.assert(
     fc.property(fc.constantFrom(...LESSONS), randomFaults, settings, (name, faults, config) => {
       const changed = applyRandomFaults(name, faults, /leader|order-lost/.test(name) ? {} : { config })
-      // The other sentences describe the runs without a change.
-      const { kind, labConclusion: conclusion, result, run } = changed
+      const { kind, conclusion, result } = changed
       const { operations } = result as unknown as { operations: { do: string; value: string | null }[] }
       expect([...findFlawsOfExplanation(changed), ...findUnsupportedClaims(changed)]).toEqual([])
       if (kind in WITNESSES) expect(operations.some(WITNESSES[kind]), conclusion).toBe(true)
-      for (const [, value] of conclusion.matchAll(/read (?:retries and )?returns ([\w+]+)/g))
+      for (const [, value] of conclusion.matchAll(/read (?:retries and )?returns (?:the latest value )?([\w+]+)/g))
         expect(operations.filter((one) => one.do === 'get').map((one) => one.value ?? 'NIL')).toContain(value)
-      const crashed = run.scenario.actions.filter((action) => action.do === 'crash').map(({ node }) => node)
-      for (const [, node] of conclusion.matchAll(/(\w+)(?:, which)? (?:was|were|is) down/g))
-        if (node !== 'which') expect(crashed).toContain(node)
     }),
-    { numRuns: 100 },
+    { numRuns: 100, seed: 104 },
   )
 })
 
@@ -118,7 +121,7 @@ test('a read that the user adds after a failure leads the conclusion', () => {
   const at_step = changeLesson('quorum-stale-read').run.recording.length
   const actions = [{ do: 'get', key: 'k14', client: 'reader', at_step }]
   const { conclusion, moment } = changeLesson('quorum-stale-read', { config: { r: 2 }, actions })
-  expect(conclusion).toMatch(/^The fourth read returns v2/)
+  expect(conclusion).toMatch(/^The fourth read returns the latest value v2/)
   expect(moment).toBeUndefined()
 })
 
@@ -129,30 +132,30 @@ test.each([
   const { run } = changeLesson('quorum-write-back', { config: { read } })
   const { sentStep } = run.recording.messages.find(({ message }) => message.kind === 'repair')
   const actions = ['N2', 'N3'].map((node, i) => ({ do: 'crash', node, at_step: sentStep + i }))
-  const { conclusion } = changeLesson('quorum-write-back', { config: { read }, actions })
+  const conclusion = changeLesson('quorum-write-back', { config: { read }, actions }).answer('read:3')
   expect(conclusion).toContain(name)
   expect(conclusion).not.toContain(otherName)
 })
 
-test('after a failed write, the figure shows the read that the conclusion describes', () => {
-  const { conclusion, moment, run } = dropInLesson('quorum-put-k14', ({ to }) => to === 'N1')
-  expect(conclusion).toContain('The first read returns NIL')
-  const { put, get } = displayedOperationsAt(run.recording.frame(moment.step))
-  expect(put.id).toBe(displayedOperationsAt(run.end).put.id)
-  expect(get.answers.map(({ from }) => from)).toEqual(['N1', 'N3'])
+test('after a failed write, the figure shows that write, and the table shows the read', () => {
+  const { conclusion, moment, reading } = dropInLesson('quorum-put-k14', ({ to }) => to === 'N1')
+  expect(conclusion).toMatch(/^The write of V14 times out/)
+  expect(moment).toBeUndefined()
+  expect(reading('read:2')).toBe('NIL')
 })
 
 test('a fallback node that has handed its hint over is not said to have missed the write', () => {
   const { recording } = changeLesson('quorum-sloppy').run
   const at_step = recording.messages.find(({ message }) => message.kind === 'handedOff').endStep
   const { conclusion } = changeLesson('quorum-sloppy', { actions: [{ do: 'crash', node: 'a', at_step }] })
-  expect(conclusion).toContain('d deleted its hint after the handoff to a')
+  expect(conclusion).toContain('d, which no longer had the value 1')
 })
 
-test('after a lost disk, a fresh read is explained by the size of the overlap', () => {
+test('after a lost disk, a fresh read is explained by the replica that kept the value', () => {
   const edit = (file) => ({ ...file, actions: file.actions.map(({ from: _from, ...action }) => action) })
-  const { conclusion } = changeLesson('quorum-lost-copy', { config: { r: 3 }, edit })
-  expect(conclusion).toContain('N2, which kept the value. The quorums share at least W + R − N = 2 replicas')
+  expect(changeLesson('quorum-lost-copy', { config: { r: 3 }, edit }).answer('read:3')).toContain(
+    'N2, which kept the value',
+  )
 })
 
 test('a harmless crash does not hide the lost update of its lesson', () => {
@@ -162,5 +165,57 @@ test('a harmless crash does not hide the lost update of its lesson', () => {
 })
 
 test('a repair after a failed comparison is credited to a later round', () => {
-  expect(dropInLesson('quorum-merkle', ({ message }) => 'round' in message).conclusion).toContain('a later round')
+  const { keySteps } = dropInLesson('quorum-merkle', ({ message }) => 'round' in message)
+  expect(keySteps.map(({ headline }) => headline).join()).toContain('a later round')
+})
+
+const moveSliders = (sizes, change = {}) => {
+  const { config, actions } = buildLeastQuorumOverlapScenario(sizes)
+  return changeLesson('quorum-sliders', { edit: (file) => ({ ...file, config: { ...config, ...change }, actions }) })
+}
+
+test.each([
+  { n: 3, w: 2, r: 1 },
+  { n: 5, w: 2, r: 2 },
+  { n: 9, w: 4, r: 5 },
+])(
+  'the sliders at %j explain the stale read, and the suggested R answers its question',
+  { tags: ['slow'] },
+  (sizes) => {
+    const { conclusion, suggestion } = moveSliders(sizes)
+    expect(conclusion).toMatch(/^The read returns v1 instead of v2.*does not overlap the write quorum.*W \+ R ≤ N/)
+    expect(suggestion.label).toBe(`Set R = ${sizes.n - sizes.w + 1}`)
+    expect(moveSliders(sizes, suggestion.config).answer(suggestion.measure)).toMatch(
+      /^The read returns the latest value v2.*W \+ R > N/,
+    )
+  },
+)
+
+test('sliders whose quorums overlap lead to a conclusion about the overlap', { tags: ['slow'] }, () => {
+  expect(moveSliders({ n: 5, w: 2, r: 4 }).conclusion).toMatch(/^Every read quorum overlaps.*2 \+ 4 exceeds N = 5/)
+})
+
+test.each([
+  ['overlap', { config: { r: 1 } }, /^3 of 9 reads are stale/],
+  ['lost-copy', { config: { r: 3 } }, /^The first read returns the latest value 1/],
+  ['put-k14', { config: { w: 3 } }, /^The write of V14 fails/],
+  ['stale-read', { config: { r: 5 } }, /^The first read returns the latest value v2/],
+  ['read-repair', { config: { read: 'none' } }, /V14 is missing.*N3/],
+  ['write-back', { config: { read: 'none' } }, /^The second read returns NIL/],
+  ['cap-stock', { config: { unreachable: 'answerLocal' } }, /^The first read returns 5 instead of 4/],
+  ['cap-views', { config: { unreachable: 'refuse' } }, /^The second read times out/],
+  ['order-lost', append({ do: 'put', client: 'bob', key: 'x', value: 'c' }), /every replica stores the value c/],
+])('the conclusion answers the “Try this” question of quorum-%s', { tags: ['slow'] }, (name, change, expected) => {
+  const { lesson } = JSON.parse(readFileSync(`public/scenarios/quorum-${name}.json`, 'utf8'))
+  expect(changeLesson(`quorum-${name}`, change).answer(lesson.suggestion.measure)).toMatch(expected)
+})
+
+test('a write that follows a read of the earlier value is not told as a conflict', async () => {
+  const { keySteps } = await explain(readFileSync('test/cases/what-if/quorum-overwrite-told-as-conflict.json', 'utf8'))
+  expect(keySteps.find(({ step }) => step === 60).headline).toMatch(/returns the latest value 3.*overlaps/)
+})
+
+test('the requests of a crashed client never start', () => {
+  const { conclusion } = changeLesson('quorum-n3-alone-nil', { actions: [{ do: 'crash', node: 'reader', at_step: 3 }] })
+  expect(conclusion).toBe('1 read never starts, because the reader crashed.')
 })

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
@@ -19,15 +19,13 @@ test.each(LESSONS)('%s has a well-formed explanation', { tags: ['slow'] }, (name
 
 test('the remaining majority elects a leader after a split vote', () => {
   const { conclusion } = changeLesson('raft-election', { actions: [crash('S5', 26)] })
-  expect(conclusion).toMatch(
-    /S2 becomes the leader of term 4, because .* 3 servers that were up are still a majority of 5/,
-  )
-  expect(conclusion).toMatch(/Term 3 had no leader, because S2 and S3 .* split the vote/)
+  expect(conclusion).toMatch(/S2 becomes the leader of term 4, because .*S5 crashed\. .* won a majority/)
+  expect(conclusion).toMatch(/S2 and S3 split the vote in term 3/)
 })
 
 test('a run without a majority goes on until an election fails', () => {
   const { conclusion, keySteps, run } = changeLesson('raft-election', { actions: [crash('S2', 6), crash('S3', 7)] })
-  expect(conclusion).toMatch(/No leader can be elected .* only S4 and S5 are up, and a majority needs 3 of 5/)
+  expect(conclusion).toMatch(/No leader can be elected, .* majority needs 3 of 5 servers, and S4 reaches only S5/)
   expect(run.scenario.actions.at(-1).do).toBe('advance')
   expect(keySteps.map(({ label }) => label)).toContain('S5 times out')
 })
@@ -37,7 +35,7 @@ test.each([
   ['raft-figure-8-kept', ['vote.complete'], /S5 leads term 5 .* without comparing logs/],
   ['raft-retry', ['serve.known', 'commit.once'], /outdated value 1, .* a second time/],
   ['raft-read-index', ['serve.confirm'], /outdated value 1, .* without asking a majority/],
-  ['raft-two-leaders', [], /S1 and S5 win the same term, because a direct membership change/],
+  ['raft-two-leaders', [], /S1 and S5 win the same term, because .*partition.*\. A direct membership change/],
 ])('%s without %j names the violation and its cause', (name, without, expected) => {
   expect(changeLesson(name, { edit: (document) => ({ ...document, without }) }).conclusion).toMatch(expected)
 })
@@ -49,37 +47,39 @@ test('the conclusion of a randomly changed run agrees with its result', { tags: 
       const changed = applyRandomFaults(name, faults, { config })
       const { kind, conclusion, result } = changed
       expect([...findFlawsOfExplanation(changed), ...findUnsupportedClaims(changed)]).toEqual([])
-      expect(kind === 'safetyViolated').toBe(result.violations.length > 0)
-      if (kind === 'safetyViolated') return
+      expect(changed.reading('safety') === 'Violated').toBe(result.violations.length > 0)
       const { leader, servers, operations } = result
-      expect(['noMajority', 'timersFrozen', 'noElection'].includes(kind)).toBe(leader === null)
+      expect(changed.reading('leader') === 'None').toBe(leader === null)
+      if (['noMajority', 'timersFrozen', 'noElection'].includes(kind)) expect(leader).toBeNull()
       if (kind === 'requestUnanswered') expect(operations.some(({ status }) => status !== 'ok')).toBe(true)
       const named = /(\w+) (?:becomes|stays) the leader of term (\d+)/.exec(conclusion)
       if (named) expect(named.slice(1)).toEqual([leader, `${servers.find((server) => server.name === leader).term}`])
     }),
-    { numRuns: 30 },
+    { seed: 104, numRuns: 30 },
   )
 })
 
 test('healing a partition makes the old leader step down', () => {
   const at_step = changeLesson('raft-minority').keySteps[2].step
-  const { conclusion } = changeLesson('raft-minority', { actions: [{ do: 'heal', at_step }] })
-  expect(conclusion).toMatch(/After the partition healed, the old leader S1 saw a higher term and stepped down/)
+  const healed = changeLesson('raft-minority', { actions: [{ do: 'heal', at_step }] })
+  expect(healed.reading('leaders')).toBe('1')
+  expect(healed.reading('leader')).not.toBe('S1, term 1')
 })
 
 test('a new leader commits a write of an earlier term only through an entry of its own term', () => {
   const { run } = changeLesson('raft-request')
   const sent = run.recording.steps.find(({ node, input }) => node === 'S1' && input?.kind === 'request').index
-  const { conclusion, result } = changeLesson('raft-request', { actions: [crash('S1', sent)] })
-  expect(conclusion).toContain(
-    `leader ${String(result.leader)} had it in its log and stored a later entry of its own term`,
+  const { answer, result } = changeLesson('raft-request', { actions: [crash('S1', sent)] })
+  expect(answer('request')).toContain(
+    `leader ${String(result.leader)} inherited it and stored a later entry of its own term`,
   )
 })
 
-test('a write that was committed before the leader crashed is said to survive', () => {
+test('a write that was committed before the leader crashed stays committed', () => {
   const { step } = changeLesson('raft-request').keySteps[3]
-  const { conclusion } = changeLesson('raft-request', { actions: [crash('S1', step)] })
-  expect(conclusion).toMatch(/becomes the leader of term 2.*The write x=3 (survives|is committed), because/)
+  const { conclusion, answer } = changeLesson('raft-request', { actions: [crash('S1', step)] })
+  expect(conclusion).toMatch(/becomes the leader of term 2/)
+  expect(answer('request')).toMatch(/^The write x=3 is committed/)
 })
 
 test('a partition of the leader tells the client’s retries and the split vote', () => {
@@ -92,13 +92,29 @@ test('a partition of the leader tells the client’s retries and the split vote'
   const story = keySteps.map(({ headline }) => headline).join(' ')
   expect(story).toContain('S1 appends the request of entry 1 again as entry 2, because client A got no reply')
   expect(story).toMatch(
-    /Term 2 had no leader, because S3 and S4 .* split the vote\. S4 starts a new election in term 3/,
+    /Term 2 had no leader, because candidates S3 and S4 split the vote\. S4 starts a new election in term 3/,
   )
   expect(story).toContain('S4 commits its log up to entry 1 (a no-op)')
-  expect(conclusion).toContain('The log of S1 holds this request 9 times')
+  expect(conclusion).toMatch(/^Client A gets no reply to its write x=3.*partition.*on 2 of 5 servers/)
 })
 
-test('a lost vote request to a crashed server is explained by the crash', () => {
+test('a lost vote request to a crashed server is not blamed for the election', () => {
   const { conclusion } = dropInLesson('raft-election', ({ to, message }) => to === 'S1' && message.term === 2)
-  expect(conclusion).toContain('won without S1, which was down')
+  expect(conclusion).toMatch(/^S5 becomes the leader of term 2, because (node )?S1 crashed\./)
+})
+
+test.each([
+  ['raft-pre-vote', /becomes the leader of term 4, because the higher term of S3 made leader S1 step down/],
+  ['raft-snapshot', /^S3 catches up, because the leader sent it entries 1 to 4 through AppendEntries/],
+  ['raft-two-leaders', /^No term has two leaders/],
+  ['raft-one-at-a-time', /C\(old,new\), and then C\(new\)/],
+])('the question of %s gets its answer', (name, expected) => {
+  const { rerun, measure } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8')).lesson.suggestion
+  expect(changeLesson(name, { config: rerun.config }).answer(measure)).toMatch(expected)
+})
+
+test('pre-vote saves the time of a split vote', () => {
+  expect(changeLesson('raft-split-vote', { config: { preVote: true } }).answer('electionTime')).toMatch(
+    /192 ms instead of 381 ms, because the servers held 1 election instead of 2/,
+  )
 })

@@ -1,5 +1,7 @@
+import { readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { explain } from '../../../../src/index.ts'
 import { withoutCacheCalls } from '../../../../src/protocols/spark/config.ts'
 import {
   applyRandomFaults,
@@ -13,14 +15,25 @@ import { publicScenario, publicScenarioNames } from '../../../support/scenarios.
 
 test('a lost cached partition is recomputed from the lineage', { tags: ['slow'] }, () => {
   const { conclusion } = changeLesson('spark-lazy', { actions: [{ do: 'crash', node: 'E2', at_step: 14 }] })
-  expect(conclusion).toMatch(/E2 crashed.*same results 2.7 s later.*cached partition 1 .* E1 followed the lineage/)
+  expect(conclusion).toMatch(/4.3 s instead of 1.6 s.*E2 crashed.*E1 recomputed the cached partition 1 .* lineage/)
 })
 
 test('without cache(), the second action reads the file again', { tags: ['slow'] }, () => {
   const program = withoutCacheCalls(publicScenario('spark-lazy').config.program)
   const { conclusion } = changeLesson('spark-lazy', { config: { program } })
-  expect(conclusion).toMatch(/same results.*read the file again and ran 3 tasks.*without cache\(\)/)
+  expect(conclusion).toMatch(/returns 3 records.*read the file again and ran 3 tasks.*without cache\(\)/)
 })
+
+test.each(['crash', 'fail'])(
+  'a lesson without key steps explains its action “%s”',
+  { tags: ['slow'] },
+  async (verb) => {
+    const { beats: _, ...lesson } = JSON.parse(readFileSync('public/scenarios/spark-recovery.json', 'utf8'))
+    lesson.actions[1].do = verb
+    const { conclusion } = await explain(JSON.stringify(lesson))
+    expect(conclusion).toMatch(/E2 crashed.*recomputed 1 cached partition and 2 shuffle files from the lineage/)
+  },
+)
 
 test('a program without an action runs no task', () => {
   expect(changeLesson('spark-lazy', { config: { program: "sc.textFile('log.txt', 3)" } }).kind).toBe('noAction')
@@ -44,7 +57,7 @@ test('the conclusion of a randomly changed program agrees with its result', { ta
       expect(kind === 'programFailed').toBe(result.status === 'failed')
       for (const [, node] of conclusion.matchAll(/(E\d|driver) crashed/g))
         expect(run.scenario.actions).toContainEqual(expect.objectContaining({ do: 'crash', node }))
-      if (conclusion.includes('followed the lineage')) expect(result.bytes_recomputed).toBeGreaterThan(0)
+      if (conclusion.includes('from the lineage')) expect(result.bytes_recomputed).toBeGreaterThan(0)
     }),
     { numRuns: 40 },
   )

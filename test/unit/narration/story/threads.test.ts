@@ -1,7 +1,9 @@
 import { readdirSync } from 'node:fs'
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { ThreadsSnapshot } from '../../../../src/protocols/threads/snapshot.ts'
 import { changeLesson, findFlawsOfExplanation, findUnsupportedClaims } from '../../../support/changedRuns.ts'
+import { publicText } from '../../../support/scenarios.ts'
 
 const LESSONS = readdirSync('public/scenarios').flatMap((file) => /^(threads-.*)\.json$/.exec(file)?.[1] ?? [])
 
@@ -10,14 +12,36 @@ test.each(LESSONS)('%s has a well-formed explanation', (name) => {
 })
 
 test.each([
-  ['threads-counter', {}, /B overwrites an update, because .* ends at 1 instead of 2/],
-  ['threads-counter', { config: { threads: 4, rounds: 2 } }, /^4 updates are lost, because .* ends at 4 instead of 8/],
+  ['threads-counter', {}, /ends at 1 instead of 2, because B overwrote/],
+  ['threads-counter', { config: { threads: 4, rounds: 2 } }, /ends at 4 instead of 8, because .* overwrote/],
   ['threads-barber', {}, /deadlock, because .* the signal was lost/],
   ['threads-buffer', { config: { variant: 'lockFirst' } }, /deadlock, because .* while it holds the lock/],
   ['threads-counter-lock', { edit: (old) => ({ ...old, without: ['add.unlock'] }) }, /unlock\(m\) is disabled/],
-  ['threads-counter-lock', { actions: [{ do: 'crash', node: 'A', at_step: 8 }] }, /A was killed and lock m is never/],
+  [
+    'threads-counter-lock',
+    { actions: [{ do: 'crash', node: 'A', at_step: 8 }] },
+    /thread A crashed. B waits for lock m \(held by A\)/,
+  ],
 ])('%s with %j states the outcome and its cause', (name, change, expected) => {
   expect(changeLesson(name, change).conclusion).toMatch(expected)
+})
+
+test('each question names the value that answers it', () => {
+  for (const name of LESSONS) {
+    const suggestion = JSON.parse(publicText(name)).lesson?.suggestion
+    if (suggestion && !suggestion.path)
+      expect(
+        changeLesson(name).outcome.find(({ id }) => id === suggestion.measure),
+        name,
+      ).toHaveProperty('explain')
+  }
+})
+
+test('a single choice of the next thread is not a cause', () => {
+  const actions = 'AAABBB'.split('').map((node) => ({ do: 'run', node }))
+  const { conclusion, causes } = changeLesson('threads-counter', { edit: (old) => ({ ...old, actions }) })
+  expect(conclusion).toMatch(/^The counter ends at 2, because in this interleaving no thread wrote/)
+  expect(causes).toEqual([])
 })
 
 // Threads have no network, so killing a thread is their only fault.
@@ -47,6 +71,19 @@ test('the conclusion of a run with a killed thread agrees with its result', { ta
         if (changed.kind === 'unfinished') expect(outcome).toBeNull()
       },
     ),
-    { numRuns: 60 },
+    { seed: 104, numRuns: 60 },
+  )
+})
+
+test('a run with a random seed and a disabled line has a well-formed explanation', { tags: ['slow'] }, () => {
+  fc.assert(
+    fc.property(fc.constantFrom(...LESSONS), fc.nat(1000), fc.nat(), (name, seed, pick) => {
+      const { code } = new ThreadsSnapshot(changeLesson(name).run.end)
+      const ids = [...code.lines.keys()].filter((id) => /\.(?:lock|unlock|up|down|signal)$/.test(id))
+      const without = ids.length === 0 ? [] : [ids[pick % ids.length]]
+      const changed = changeLesson(name, { edit: (old) => ({ ...old, seed, without, actions: [] }) })
+      expect([...findFlawsOfExplanation(changed), ...findUnsupportedClaims(changed)]).toEqual([])
+    }),
+    { seed: 104, numRuns: 40 },
   )
 })

@@ -1,4 +1,4 @@
-import { readdirSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
@@ -15,31 +15,42 @@ const LESSONS = readdirSync('public/scenarios')
 
 describe('the conclusion of a run of the cloud tiers', () => {
   it('explains an empty page and a failed rebuild by the crash of the database', () => {
-    const { conclusion } = changeLesson('tiers-request', { actions: [{ do: 'crash', node: 'db', at_step: 7 }] })
+    const { conclusion, answer } = changeLesson('tiers-request', { actions: [{ do: 'crash', node: 'db', at_step: 7 }] })
     expect(conclusion).toMatch(
-      /^User u3 gets page 99 without its content after 604 ms, because the data was not in the cache and the database was down\. The index was not rebuilt/,
+      /^User u3 gets page 99 without its content after 604 ms, because the database crashed\. The data was not in the cache/,
     )
+    expect(answer('rebuild')).toMatch(/^The index is not rebuilt, because the database crashed/)
   })
 
   it.each([
-    ['tiers-stale', { updates: 'wait' }, /update of page 1 fails.*replica 1b was lost/],
-    ['tiers-update', { updates: 'background' }, /confirmed after 6 ms.*in the background/],
-  ])('answers the question of %s', (name, config, answer) => {
-    expect(changeLesson(name, { config }).conclusion).toMatch(answer)
+    ['tiers-stale', /update of page 1 fails.*“put.* was lost.*replica 1b/],
+    ['tiers-update', /confirmed after 6 ms.*in the background/],
+    ['tiers-cold-cache', /^The database serves 0 reads instead of 3/],
+    ['tiers-request', /^The database serves 2 reads instead of 1/],
+    ['tiers-hedged', /8 extra reads instead of 1/],
+    ['tiers-hot-key', /3 reads, because shard 1 stores page 1/],
+    ['tiers-lost-shard', /timed out on replica 2b, and then read from replica 2c/],
+  ])('answers the question of %s', (name, expected) => {
+    const { rerun, measure } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8')).lesson.suggestion
+    expect(changeLesson(name, { config: rerun.config }).answer(measure)).toMatch(expected)
   })
 
-  it('does not blame the loss of a reply that would have come too late anyway', () => {
+  it('does not blame only the loss of a reply that would have come too late anyway', () => {
     const { messages } = changeLesson('tiers-hedged').run.recording
     const late = messages.find(({ message, from }) => message.kind === 'part' && from === '3a')
     const actions = [{ do: 'drop', message: late.id, at_step: late.sentStep }]
-    expect(changeLesson('tiers-hedged', { actions }).conclusion).toMatch(/59 ms, because replica 3a was slow/)
+    expect(changeLesson('tiers-hedged', { actions }).conclusion).toMatch(
+      /59 ms instead of 22 ms, because .*replica 3a replied slowly/,
+    )
   })
 
   it('blames the loss of a slow reply that the page was waiting for', () => {
     const { messages } = changeLesson('tiers-fan-out').run.recording
     const slow = messages.find(({ message, from }) => message.kind === 'part' && from === '3a')
     const actions = [{ do: 'drop', message: slow.id, at_step: slow.sentStep }]
-    expect(changeLesson('tiers-fan-out', { actions }).conclusion).toMatch(/219 ms, because the message .* was lost/)
+    expect(changeLesson('tiers-fan-out', { actions }).conclusion).toMatch(
+      /219 ms instead of 108 ms, because the message .* was lost/,
+    )
   })
 
   it('explains the retry after a recovery, and not the slower request before it', () => {
@@ -47,22 +58,21 @@ describe('the conclusion of a run of the cloud tiers', () => {
     const { suggestion, run } = changeLesson('tiers-lost-shard', { config })
     const actions = suggestion.actions.map((action, i) => ({ ...action, at_step: run.recording.length + i }))
     expect(changeLesson('tiers-lost-shard', { config, actions }).conclusion).toMatch(
-      /^User u2 gets page 1 after 19 ms, because .*recovery of replica 2a changed no reply, because no later message went to it/,
+      /^User u2 gets page 1 after 19 ms instead of 90 ms, because /,
     )
   })
 
-  it('suggests hedging only after a slow read, and says when the hedge timer never fires', () => {
+  it('suggests hedging only after a slow read, and shows when the hedge timer never fires', () => {
     expect(changeLesson('tiers-cold-cache').suggestion.label).toMatch(/Hedge/)
     expect(changeLesson('tiers-cold-cache', { config: { warm: true } }).suggestion.label).not.toMatch(/Hedge/)
-    expect(changeLesson('tiers-cold-cache', { config: { warm: true, hedge_ms: 40, replicas: 2 } }).conclusion).toMatch(
-      /No hedged request was sent.*within 40 ms/,
-    )
+    const config = { warm: true, hedge_ms: 40, replicas: 2 }
+    expect(changeLesson('tiers-cold-cache', { config }).reading('hedgedReads')).toBe('0')
   })
 
   it('warns first about a single replica, and suggests a read that loses it', () => {
     const config = { replicas: 1 }
     const { conclusion, suggestion, recording } = changeLesson('tiers-hot-key', { config })
-    expect(conclusion).toMatch(/^With 1 replica per shard, a single crash can now send a shard’s reads to the database/)
+    expect(conclusion).toMatch(/^A single crash would send a shard’s reads to the database/)
     const actions = suggestion.actions.map((action, i) => ({ ...action, at_step: recording.length + i }))
     expect(changeLesson('tiers-hot-key', { config, actions }).kind).toBe('secondTier')
   })
@@ -97,10 +107,11 @@ describe('the conclusion of a run of the cloud tiers', () => {
         const { kind, conclusion, result } = changed
         expect(findFlawsOfExplanation(changed)).toEqual([])
         expect(findUnsupportedClaims(changed)).toEqual([])
-        if (kind === 'noRequests') return
+        if (!conclusion.startsWith('User ')) return
+        const time = /^[^,]* after (\d+) ms/.exec(conclusion)?.[1]
         const isNamed =
           isOfKind[kind] ??
-          (({ missing, latency_ms }) => missing === 0 && conclusion.includes(`after ${Math.round(latency_ms)} ms`))
+          (({ missing, latency_ms }) => missing === 0 && [undefined, `${Math.round(latency_ms)}`].includes(time))
         expect(
           result.operations.some((operation) => conclusion.startsWith(`User ${operation.user}`) && isNamed(operation)),
         ).toBe(true)

@@ -15,7 +15,7 @@ test('a lookup that arrives after the handover of its key blames the outdated pa
 test('a ring with several gaps names the node before each gap', () => {
   const { conclusion } = changeLesson('chord-join-50', { actions: crashAll([8, 32], 16) })
   expect(conclusion).toContain(
-    'broken in several places, because nodes 4 and 20 each know only one successor, and nodes 8 and 32 are down',
+    'broken in 2 places, because node 8 and node 32 crashed. Nodes 4 and 20 know no successor other than nodes 8 and 32',
   )
 })
 
@@ -44,10 +44,11 @@ test('HDFS gives the reason for a fallback after the datanode whose rack had no 
 })
 
 test('a quorum outcome about two keys names both keys', () => {
-  const { conclusion } = changeLesson('quorum-put-k14', {
+  const { conclusion, answer } = changeLesson('quorum-put-k14', {
     actions: [{ do: 'get', client: 'reader', key: 'K7', at_step: changeLesson('quorum-put-k14').run.recording.length }],
   })
-  expect(conclusion).toMatch(/no write of key K7 had succeeded.*V14 of key K14 is missing/)
+  expect(conclusion).toMatch(/no write of key K7 had succeeded/)
+  expect(answer('replicas:K14')).toMatch(/V14 of key K14 is missing/)
 })
 
 test('the key steps tell the write that a stale read has missed', () => {

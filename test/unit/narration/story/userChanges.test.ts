@@ -20,8 +20,8 @@ test('a scripted partition is not the user’s, although a setting has changed i
 })
 
 test('a drop is the user’s, although the lesson drops another message', { tags: ['slow'] }, () => {
-  const { conclusion } = changeLesson('quorum-sliders', { actions: [{ do: 'drop', message: 5, at_step: 2 }] })
-  expect(conclusion).toMatch(/^The lost message does not affect any result: the write/)
+  const { run } = changeLesson('quorum-sliders', { actions: [{ do: 'drop', message: 5, at_step: 2 }] })
+  expect(run.changes.map(({ action }) => action.message)).toEqual([5])
 })
 
 test('a partition’s conclusion speaks only of the requests of the separated client', () => {
@@ -30,26 +30,28 @@ test('a partition’s conclusion speaks only of the requests of the separated cl
     ['writer', 'N1', 'N2'],
   ]
   const { conclusion } = changeLesson('quorum-sliders', { actions: [{ do: 'partition', groups, at_step: 4 }] })
-  expect(conclusion).toMatch(/^The read times out with 1 of R = 2 .* the partition blocked the read request/)
+  expect(conclusion).toMatch(/^The read times out with 1 of R = 2 .* partition separated the reader from node N/)
   expect(conclusion).not.toMatch(/next write|write of \w+ (times out|fails)/)
 })
 
 test.each([
-  ['quorum-stale-read', { read: 'blockingRepair' }, /With R = 1, a read uses only one response/],
-  ['raft-split-vote', { preVote: true }, /the first election succeeds, so this takes 192 ms instead of 381 ms/],
+  ['quorum-stale-read', { read: 'blockingRepair' }, /v1 instead of v2.*W \+ R ≤ N/],
+  ['raft-split-vote', { preVote: true }, /^S4 becomes the leader of term 2, because S4 timed out/],
   [
     'overlays-kademlia-lookup',
     { nodes: { count: 32, placement: 'random' } },
-    /With 32 nodes instead of \d+, requests need more hops on average/,
+    /reaches node 20, because node 20 is now responsible for the key/,
   ],
 ])('the conclusion of %s with %j says what the setting does', { tags: ['slow'] }, (name, config, expected) => {
   expect(changeLesson(name, { config }).conclusion).toMatch(expected)
 })
 
-test('the conclusion of a stack with another R describes the read', { tags: ['slow'] }, () => {
+test('the conclusion of a stack with another R says what reads tolerate', { tags: ['slow'] }, () => {
   const edit = (file) => {
     const { parts } = file.config
     return { ...file, config: { ...file.config, parts: { ...parts, quorum: { ...parts.quorum, r: 3 } } } }
   }
-  expect(changeLesson('stack-replica-dies', { edit }).conclusion).toMatch(/“rose” returns 4.*R = 3 of them answered/)
+  expect(changeLesson('stack-replica-dies', { edit }).conclusion).toMatch(
+    /^Reads tolerate 0 failures instead of 1.*R = 3/,
+  )
 })

@@ -109,7 +109,7 @@ describe('an end condition', () => {
     const source = readFileSync('public/protocols/two-phase-commit.js', 'utf8')
     const { property, conclusion } = await check(source, { crashes: 1, timeouts: 3 })
     expect(property).toBe('SomeNodeDecides')
-    expect(conclusion).toMatch(/P1, P2 and P3 are blocked, because the coordinator C crashed/)
+    expect(conclusion).toMatch(/P1, P2 and P3 are blocked, because C crashed/)
     expect((await check(source, { timeouts: 4 })).outcome).toBe('holds')
   })
 })
@@ -122,7 +122,7 @@ describe('the search', { tags: ['slow'] }, () => {
       foundByRandomRun: true,
       summary: expect.stringContaining('A random run'),
     })
-    expect(found.conclusion).toMatch(/has decided = '[xy]', and .* decided = '[xy]'/)
+    expect(found.conclusion).toMatch(/set decided to '[xy]'.*, while .* decided = '[xy]'/)
     expect((await run(found.counterexample)).properties.Agreement).toBe('violated')
   })
 

@@ -1,0 +1,96 @@
+// The outcome as a table: one row for each value, and one column for each run without a change.
+import { distinctItems } from '../../engine/text/collections.ts'
+import { LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
+import type { RunChange } from '../story/labStory.ts'
+import { formatReading, type OutcomeValue } from '../story/outcome.ts'
+import type { CauseExperiment, OutcomeDifference, TestedRun } from './experiment.ts'
+import { isRecovery } from './faultActions.ts'
+
+/** The size of the table beside the figure. */
+export const OUTCOME_TABLE_PREVIEW = { rows: 5, columns: 3 } as const
+
+/** More numbered rows than this would crowd the figure with marks. */
+const MAX_ROWS_WITH_EVIDENCE = 3
+
+/** The text for a value that a run does not have, such as the end of a job that never ends. */
+export const MISSING_VALUE_TEXT = '–'
+
+export interface OutcomeRow extends Pick<OutcomeValue, 'id' | 'label' | 'isBad' | 'evidence' | 'note'> {
+  /** The value in the user's run. */
+  readonly text: string
+  /** The value in each column's run, or undefined where it is the same. */
+  readonly cells: readonly (string | undefined)[]
+}
+
+export interface OutcomeTableContent {
+  readonly columns: readonly { readonly title: string; readonly experiment: CauseExperiment }[]
+  readonly rows: readonly OutcomeRow[]
+}
+
+/**
+ * Orders the table so that its first rows and columns show the most: the values of the conclusion and the changes that
+ * have altered them, then the user's other changes. A detail that is fine in every run has no row.
+ *
+ * @param toldIds the values that the conclusion is about.
+ */
+export function buildOutcomeTable(
+  { outcome, experiments }: TestedRun,
+  toldIds: readonly string[],
+): OutcomeTableContent {
+  const rankColumn = ({ explainedIds, changes: [change] }: CauseExperiment) => {
+    if (explainedIds.size === 0) return 4
+    const isTold = toldIds.some((id) => explainedIds.has(id))
+    if (isTold && change.isByUser) return 0
+    return change.isByUser && !isRecovery(change) ? 1 : isTold ? 2 : 3
+  }
+  const ordered = experiments.toSorted((a, b) => rankColumn(a) - rankColumn(b))
+  const differences = ordered.map(({ differences }) => new Map(differences.map((one) => [one.id, one])))
+  const values = new Map(outcome.map((value) => [value.id, value]))
+  const labels = new Map([...outcome, ...ordered.flatMap((one) => one.differences)].map(({ id, label }) => [id, label]))
+  const rankRow = (id: string) => {
+    const value = values.get(id)
+    // That another run lacks a value, or has a value of its own, says less than two values that differ.
+    const column = differences.findIndex((all) => isComparable(all.get(id)))
+    if (toldIds.includes(id)) return 0
+    if (column >= 0 && column < OUTCOME_TABLE_PREVIEW.columns) return 1
+    if (value?.isBad || (value && !value.isDetail)) return 2
+    // A run that ends early lacks many details of the other runs, and they are all fine.
+    const isShown = (other: OutcomeDifference | undefined) =>
+      other && (isComparable(other) || value || !other.without?.isDetail)
+    return differences.some((all) => isShown(all.get(id))) ? 3 : undefined
+  }
+  const rows = [...labels]
+    .flatMap(([id, label]) => {
+      const rank = rankRow(id)
+      return rank === undefined ? [] : { id, label, rank }
+    })
+    .sort((a, b) => a.rank - b.rank)
+    .map(({ id, label, rank }, i): OutcomeRow => {
+      const value = values.get(id)
+      const isMarked = i < MAX_ROWS_WITH_EVIDENCE && (rank === 1 || value?.isBad || differences[0]?.has(id))
+      return {
+        id,
+        label,
+        text: formatCell(value),
+        isBad: value?.isBad,
+        ...(isMarked && { evidence: value?.evidence, note: value?.note }),
+        cells: differences.map((all) => (all.has(id) ? formatCell(all.get(id)?.without) : undefined)),
+      }
+    })
+  return { columns: ordered.map((experiment) => ({ title: formatColumnTitle(experiment.changes), experiment })), rows }
+}
+
+const isComparable = ({ value, without }: Partial<OutcomeDifference> = {}): boolean =>
+  Boolean((value && without) || value?.isBad || without?.isBad)
+
+const formatCell = (value: OutcomeValue | undefined) => (value ? formatReading(value.reading) : MISSING_VALUE_TEXT)
+
+/** Returns a title such as "Without the crash of w1 and w2", or "With R = 2" for a setting. */
+function formatColumnTitle(changes: readonly RunChange[]): string {
+  const originals = changes.flatMap(({ originalSetting }) => originalSetting ?? [])
+  if (originals.length === changes.length) return `With ${LIST_WITHOUT_SERIAL_COMMA.format(originals)}`
+  const names = changes.map(({ shortName }) => shortName)
+  const [start = '', ...otherStarts] = distinctItems(names.map((name) => /^the \S+ of /.exec(name)?.[0]))
+  const shared = otherStarts.length === 0 ? start : ''
+  return `Without ${shared}${LIST_WITHOUT_SERIAL_COMMA.format(names.map((name) => name.slice(shared.length)))}`
+}

@@ -1,0 +1,61 @@
+import type { Fact } from '../../../engine/kernel/fact.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { analyzeChordRing, type ChordRingAnalysis } from '../../../protocols/chord/checks/ringSurvey.ts'
+import type { ChordAction, ChordConfig } from '../../../protocols/chord/config.ts'
+import type { ChordState } from '../../../protocols/chord/messages.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type DhtStoryRules, listLatestDhtCommands, listMembershipChanges } from '../../dht/story/dhtRun.ts'
+import type { FinishedRun } from '../../story/labStory.ts'
+
+export type FinishedChordRun = FinishedRun<ChordState, ChordConfig, Fact, ChordAction>
+
+/** The ring at the end of a run, with the history that several values need. */
+export interface ChordRunSurvey extends ChordRingAnalysis {
+  readonly run: FinishedChordRun
+  readonly rules: DhtStoryRules
+  /** The latest join of each node, the newest first. */
+  readonly joins: readonly Step[]
+  /** The last step in which a node joined, left, crashed or recovered. */
+  readonly lastChange: Step | undefined
+  /** The joining nodes that have not yet been the successor of another node. */
+  readonly unfinished: ReadonlySet<DhtId>
+  /** The nodes at which the ring ends. A joining node beside a closed ring is not a gap. */
+  readonly gaps: readonly DhtId[]
+}
+
+export function surveyChordRun(run: FinishedChordRun, rules: DhtStoryRules): ChordRunSurvey {
+  const analysis = analyzeChordRing(run.end)
+  const { members, best, cycles } = analysis
+  const joins = listLatestDhtCommands(run, 'join')
+  const linkedAt = new Map<unknown, number>()
+  for (const { node, after, index } of run.recording.steps)
+    if (after && after.successor !== node) linkedAt.set(after.successor, index)
+  for (const [id, successor] of best) if (id !== successor) linkedAt.set(successor, Infinity)
+  const isUnfinished = ({ node, index }: Step) =>
+    (linkedAt.get(node) ?? 0) < index || run.end.state(node as DhtId)?.successor === null
+  const unfinished = new Set(joins.filter(isUnfinished).map(({ node }) => node as DhtId))
+  const gaps = members.filter((id) => best.get(id) === null && !(cycles.length > 0 && unfinished.has(id)))
+  return { ...analysis, run, rules, joins, lastChange: listMembershipChanges(run).at(-1), unfinished, gaps }
+}
+
+/** The effect of each line of pseudocode that the user can disable or replace. */
+const EFFECTS_OF_EDITS = {
+  'stabilize.if': 'the edited stabilize() lets a node choose itself as its successor',
+  'stabilize.adopt': 'the edited stabilize() never adopts a closer successor',
+  'stabilize.notify': 'the edited stabilize() never notifies the successor',
+  'notify.if': 'the edited notify() never replaces an existing predecessor',
+  'notify.transfer': 'the edited notify() transfers no keys to a new predecessor',
+  'check.nil': 'the edited check_predecessor() keeps a dead predecessor',
+  'left.successor': 'the edited on_leave() keeps a successor that has left',
+  'rectify.query': 'the edited rectify() never checks whether the predecessor is alive',
+}
+
+/** Returns the effect of the first of these lines that the user has edited. */
+export function describeEditedChordLine(
+  { scenario: { without = [], instead = {} } }: FinishedChordRun,
+  ...lines: (keyof typeof EFFECTS_OF_EDITS)[]
+): Sentence | undefined {
+  const edited = lines.find((line) => without.includes(line) || line in instead)
+  return edited && [EFFECTS_OF_EDITS[edited]]
+}

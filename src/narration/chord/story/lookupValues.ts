@@ -1,0 +1,109 @@
+// The values about lookups that only Chord has.
+import { isNodeUp } from '../../../engine/kernel/world.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { appendToGroup, distinctItems } from '../../../engine/text/collections.ts'
+import { measureChordLookups } from '../../../protocols/chord/checks/lookupStatistics.ts'
+import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
+import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { dhtNodeInSentence as node } from '../../dht/sentences.ts'
+import {
+  chooseDhtLoss,
+  type DhtValue,
+  describeMissedDhtMessage,
+  findDhtStepsLeadingTo,
+  findLossesCausedBy,
+  listLatestDhtCommands,
+} from '../../dht/story/dhtRun.ts'
+import { listDhtTimeouts } from '../../dht/story/durationValue.ts'
+import { listDhtRequests } from '../../dht/story/requests.ts'
+import { say } from '../../sentence.ts'
+import { countReading, textReading } from '../../story/outcome.ts'
+import type { ChordRunSurvey, FinishedChordRun } from './chordRun.ts'
+
+/** Measures the finger table of each live node for which an action has started fix_fingers(). */
+export function measureChordFingers({ run, rules }: ChordRunSurvey): DhtValue[] {
+  const { bits } = run.scenario.config
+  return listLatestDhtCommands(run, 'fixFingers')
+    .filter(({ action, node: id }) => run.scenario.actions[action ?? -1]?.node === id && isNodeUp(run.end, id as DhtId))
+    .map((start) => {
+      const id = start.node as DhtId
+      const count = run.end.state(id)?.fingers.length ?? 0
+      return {
+        id: `fingers:${id}`,
+        label: `Fingers of node ${id}`,
+        reading: countReading(count, bits),
+        isBad: count < bits,
+        request: start.action,
+        explain(causes) {
+          const loss = chooseDhtLoss(run, rules, findLossesCausedBy(run, start), causes)
+          const method = say`it looked up the first node at or after ${id} + 1, ${id} + 2, ${id} + 4 and so on`
+          return count < bits
+            ? {
+                kind: 'fingersMissing',
+                outcome: `Node ${id} has only ${count} of its ${bits} fingers`,
+                mechanism: loss && describeMissedDhtMessage(run, rules, loss, causes),
+              }
+            : {
+                kind: 'fingersBuilt',
+                outcome: `Node ${id} has all ${bits} fingers`,
+                mechanism: loss ? undefined : method,
+              }
+        },
+      }
+    })
+}
+
+/** A duplicate, or a timeout on a slow node, lets a request continue on two paths. */
+export function measureSecondChordAnswers(run: FinishedChordRun): DhtValue[] {
+  const answers = new Map<number, Step[]>()
+  for (const step of run.recording.steps) {
+    const message = step.kind === 'message' || step.kind === 'deliver' ? (step.input as ChordMessage | null) : null
+    if (message?.kind === 'answer') appendToGroup(answers, message.query.operation, step)
+  }
+  return listDhtRequests(run).map(({ actionIndex, name, operation }) => {
+    const steps = answers.get(operation?.id ?? -1) ?? []
+    const [first, other] = distinctItems(steps.map(({ input }) => formatChordMessageLabel(input as ChordMessage)))
+    const value = {
+      id: `secondAnswer:${run.idOfAction(actionIndex)}`,
+      label: `Extra answers to the ${name}`,
+      reading: other === undefined ? countReading(Math.max(0, steps.length - 1)) : textReading(other),
+      isBad: other !== undefined,
+      isDetail: true,
+      request: actionIndex,
+    }
+    if (steps.length < 2) return value
+    const outcome =
+      other === undefined
+        ? `The ${name} is answered ${steps.length === 2 ? 'twice' : `${steps.length} times`}`
+        : `The ${name} returns “${first}”, but a later answer says “${other}”`
+    return { ...value, explain: () => ({ kind: 'secondAnswer', outcome, mechanism: describeFork(run, steps) }) }
+  })
+}
+
+/** Finds a place at which the paths to several answers have split. */
+function describeFork(run: FinishedChordRun, answers: readonly Step[]): Sentence | undefined {
+  const steps = distinctItems(answers.flatMap(({ index }) => findDhtStepsLeadingTo(run, index)))
+  // The step that set the timer has also sent a request that led to an answer.
+  const timeout = listDhtTimeouts(steps).find(({ step, to }) =>
+    steps.some((other) => other.causedBy === step.causedBy && other.node === to),
+  )
+  if (timeout) return say`${node(timeout.from)} timed out on the live ${node(timeout.to)} and also asked another node`
+  const copy = steps.find(({ messageId }) => run.recording.message(messageId ?? -1)?.copyOf !== undefined)
+  return copy && say`${node(copy.node as DhtId)} received the same message twice and handled both copies`
+}
+
+/** After a mass failure, a few requests say little about the ring. */
+export function measureChordSuccessRate({ scenario, builtIn, end }: FinishedChordRun): DhtValue[] {
+  if (![scenario, builtIn].some((one) => one?.actions.some((action) => action.do === 'failPart'))) return []
+  const percent = `${Math.round(100 * (measureChordLookups(end, chordSettingsOf(scenario))?.found ?? 0))}%`
+  return [
+    {
+      id: 'successRate',
+      label: 'Successful lookups',
+      reading: textReading(percent),
+      explain: () => ({ kind: 'successRate', outcome: `About ${percent} of all possible lookups would now succeed` }),
+    },
+  ]
+}

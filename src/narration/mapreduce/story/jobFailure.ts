@@ -1,0 +1,101 @@
+// Says what the nodes saw when a job failed or stopped.
+import type { Address } from '../../../engine/kernel/role.ts'
+import { isNodeCrashed } from '../../../engine/kernel/world.ts'
+import type { Step } from '../../../engine/record/step.ts'
+import type { Sentence } from '../../../engine/record/stepNote.ts'
+import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
+import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
+import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
+import { doesChangeDisconnect } from '../../causes/faultTargets.ts'
+import { nodesInSentence } from '../../nodesInSentence.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import { findLastStepWithMilestone, jobNodeInSentence } from '../../story/jobFaults.ts'
+import type { Cause, ValueExplanation } from '../../story/labStory.ts'
+import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
+
+type JobMechanism = Pick<ValueExplanation, 'mechanism' | 'lostMessage'>
+
+export const isBlockFailure = (failure: JobFailure): failure is JobFailure & { file: string; index: number } =>
+  failure.kind === 'blockUnavailable' || failure.kind === 'blockUnreadable'
+
+/** Returns why a job that has not failed can make no more progress, or undefined if it can. */
+export function explainBlockedJob(run: FinishedJobRun): Sentence | undefined {
+  const { client, master, job, wasted } = summarizeJobRun(run)
+  const [masterName, clientName] = [jobNodeInSentence(MAPREDUCE_MASTER), jobNodeInSentence(MAPREDUCE_CLIENT)]
+  if (isJobRunning({ master })) {
+    if (isNodeCrashed(run.end, MAPREDUCE_MASTER))
+      return say`${masterName} no longer assigns or tracks tasks, and no other node can take over`
+    const lost = wasted.find(({ state, attempt, task }) => state === 'lost' && attempt >= task.earlier)
+    return lost && run.scenario.without?.includes('tick.rerun')
+      ? say`re-execution is turned off, so no worker takes over ${formatMapReduceTask(lost.task.id)} from ${nodeInSentence(lost.worker)}`
+      : undefined
+  }
+  const next = job?.chain ? 'the next job of the chain' : 'the job'
+  if (isNodeCrashed(run.end, MAPREDUCE_CLIENT)) return say`${clientName} never submits ${next}`
+  return client.phase === 'waiting' ? say`${clientName} waits for a notification from ${masterName}` : undefined
+}
+
+/** Returns the step at which the master or the client has given up. */
+export function findFailureOfJob(run: FinishedJobRun): Step | undefined {
+  const { client, job } = summarizeJobRun(run)
+  if (!job?.why) return client.why ? findLastStepWithMilestone(run, 'jobFailed') : undefined
+  // A step has only one milestone, and the step that marks the last worker dead also ends the job.
+  const record = run.recording.operationRecords.findLast(({ operation }) => operation.id === job.operation)
+  return run.recording.step(record?.returnedStep ?? 0)
+}
+
+export function explainFailureOfJob(run: FinishedJobRun, failure: JobFailure, causes: readonly Cause[]): JobMechanism {
+  const { job, wasted } = summarizeJobRun(run)
+  const cause = failure.kind === 'inChain' ? failure.cause : failure
+  if (cause.kind !== 'taskFailed')
+    return describeSymptom(run, rootCauseOfFailure(cause), job?.why ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT, causes)
+  const { worker = '' } = wasted.findLast(({ task, why }) => task.id === cause.task && why) ?? {}
+  const { mechanism = [], lostMessage } = describeSymptom(run, rootCauseOfFailure(cause), worker, causes)
+  return { mechanism: say`${formatMapReduceTask(cause.task)} failed ${cause.times} times: ${mechanism}`, lostMessage }
+}
+
+/** @param observer the node that has reported the failure. */
+function describeSymptom(
+  run: FinishedJobRun,
+  cause: JobFailure,
+  observer: Address,
+  causes: readonly Cause[],
+): JobMechanism {
+  const { steps, messages } = run.recording
+  const end = findFailureOfJob(run)?.index ?? steps.length
+  const describeSilence = (node: Address): JobMechanism => ({
+    mechanism: say`${jobNodeInSentence(observer)} got no reply from ${jobNodeInSentence(node)}`,
+    lostMessage: messages.findLast(({ from, to, lost, endStep }) => {
+      return lost && from === observer && to === node && endStep <= end
+    })?.id,
+  })
+  if (cause.kind === 'noAnswer') return describeSilence(cause.node)
+  if (cause.kind === 'crashed')
+    return {
+      mechanism:
+        cause.node === MAPREDUCE_MASTER
+          ? ['a master that starts again cannot resume its job, so it aborts the job']
+          : say`${jobNodeInSentence(cause.node)} did not finish writing the input to HDFS`,
+    }
+  if (cause.kind === 'noWorkers')
+    return { mechanism: ['the master missed the heartbeats of every worker and marked all of them dead'] }
+  if (!isBlockFailure(cause)) return { mechanism: [formatJobFailure(cause)] }
+  // A read that times out reports an unreadable block, even if it has never learned where the block is.
+  const lastEvent = steps
+    .filter(({ node, index }) => node === observer && index <= end)
+    .flatMap(({ facts }) => facts as readonly MapReduceFact[])
+    .findLast(({ kind }) => kind === 'timedOut' || kind === 'replicasLocated')
+  const { workers, namenode } = summarizeJobRun({ ...run, end: run.recording.frame(end) })
+  const blocks = namenode.files[cause.file] ?? []
+  const holders = workers.flatMap(({ name, state }) => (state.blocks[blocks[cause.index]?.id ?? ''] ? name : []))
+  const isDisconnected = (node: Address) =>
+    causes.some(({ change }) => doesChangeDisconnect(run, change, node, observer))
+  const hasWaitedForNamenode = lastEvent?.kind === 'timedOut' && lastEvent.waitingFor === NAMENODE
+  if (hasWaitedForNamenode && (isDisconnected(NAMENODE) || !holders.some(isDisconnected)))
+    return describeSilence(NAMENODE)
+  if (holders.length === 0) return { mechanism: [formatJobFailure(cause)] }
+  const data = blocks.length > 1 ? `a block of ${cause.file}` : cause.file
+  return { mechanism: say`it could not read ${data}, which is stored only on ${nodesInSentence(holders)}` }
+}
