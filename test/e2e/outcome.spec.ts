@@ -58,11 +58,7 @@ function tableOf({ protocol, finishedRun }: RunModel) {
   )
 }
 
-async function expectComparedRuns(page: Page, count: number) {
-  await outcome.compareRuns(page).click()
-  await expect(outcome.showRunButtons(page.getByRole('dialog'))).toHaveCount(count)
-  await page.keyboard.press('Escape')
-}
+const expectComparedRuns = (page: Page, count: number) => expect(outcome.showRunButtons(page)).toHaveCount(count)
 
 async function openScenarioFile(page: Page, scenario: { title: string }) {
   await open(page, '#/')
@@ -162,7 +158,7 @@ test('the outcome compares values with the repeated run, marks their evidence, a
     await outcome.suggestion(page).click()
     await expect(outcome.whatIfStrip(page)).toContainText(question)
     await pressTo(page, 'End', await lastStep(page))
-    await expect(outcome.rows(page).first()).toContainText(/Ring\s*Closed/)
+    await expect(outcome.rows(page).nth(1)).toContainText(/Ring\s*Closed/)
     await expect(plainNarration(page)).not.toHaveText(changed.explanation.conclusion)
     await expect(outcome.whatIfStrip(page)).toContainText(question)
   })
@@ -258,7 +254,7 @@ test('a suggestion that changes the run keeps its question on screen, and the co
   await expect(outcome.whatIfStrip(page)).toContainText(question)
   await pressTo(page, 'End', changed.lastStep)
   await expect(outcome.whatIfStrip(page)).toContainText(question)
-  await expect(plainNarration(page)).toHaveText(changed.explanation.conclusion)
+  await expect(plainNarration(page)).toContainText(outcome.hopsWithoutFingers)
 })
 
 const WAYS_BACK_TO_THE_LECTURE = {

@@ -17,6 +17,7 @@ export const outcome = {
   nextTopic: (scope: Scope) => scope.locator('[data-next-topic]'),
   showEnd: button('Show the end'),
   showEarlierRead: button(/^Show the \w+ read$/),
-  staleReadConclusion: 'v1 instead of v2',
+  staleReadConclusion: '1 of 3 reads is stale',
+  hopsWithoutFingers: 'without fingers takes 8 hops',
   continueRun: button('Continue'),
 }
