@@ -46,7 +46,7 @@ interface FaultContext {
   readonly run: FinishedRun
   /** The lost message that the story holds responsible, if any. */
   readonly lostMessage: MessageId | undefined
-  /** Whether to count several targets instead of naming them, and to name a message only by its kind. */
+  /** Whether to count several targets instead of naming them, and to omit the details of messages and partitions. */
   readonly isBrief: boolean
   /** Whether each of the changes alone leads to the same value. */
   readonly isEachEnough: boolean
@@ -75,7 +75,8 @@ function describeFaultsOfVerb(context: FaultContext, verb: string, causes: reado
   if (verb === 'partition') {
     const effects = withoutRepetitions(causes.map((cause) => describeEffectOfPartition(context, cause)))
     const [first = [], second] = effects
-    if (effects.length > Math.min(2, maxTargets)) return [`the network was partitioned ${causes.length} times`]
+    if (isBrief || effects.length > 2)
+      return [`the network was partitioned${effects.length > 1 ? ` ${causes.length} times` : ''}`]
     return second ? say`one network partition ${first} and another ${second}` : say`the network partition ${first}`
   }
   const [one, several, noun] = PREDICATES[verb] ?? []

@@ -63,10 +63,10 @@ export function findCauses({ experiments }: TestedRun, value: OutcomeValue): Cau
  */
 export function selectNamedFaults({ recording }: FinishedRun, value: OutcomeValue, causes: readonly Cause[]): Cause[] {
   const faults = causes.filter(({ change }) => isFault(change) || isRecovery(change))
-  const requester =
-    value.isBad && recording.steps.find(({ action }) => action !== undefined && action === value.request)
+  const requester = recording.steps.find(({ action }) => action !== undefined && action === value.request)
   const crashesRequester = ({ change: { step }, repeated }: Cause) =>
-    Boolean(requester && step?.kind === 'crash' && step.node === requester.node) &&
+    step?.kind === 'crash' &&
+    step.node === requester?.node &&
     faults.every((other) => other.change.step === step || other.repeated !== repeated)
   const onlyProlongs = ({ change, repeated }: Cause) =>
     isSlowdown(change) && faults.some((other) => isAfterEnd(other.change, repeated))

@@ -137,8 +137,8 @@ test('the stack shows the word that the sentence quotes', { tags: ['slow'] }, ()
 })
 
 test.each([
-  ['tiers-hedged', { hedge_ms: 10 }, /3a was slow.*hedged request after 10 ms/],
-  ['raft-pre-vote', { preVote: false }, /higher term forced leader S1/],
+  ['tiers-hedged', { hedge_ms: 10 }, /8 extra reads instead of 1.*not arrived after 10 ms/],
+  ['raft-pre-vote', { preVote: false }, /higher term of S3 made leader S1 step down/],
 ])('the outcome of %s with %o names the setting’s effect', (name, config, cause) => {
   expect(openKeyStep(name, -1, { config }).claim).toMatch(cause)
 })

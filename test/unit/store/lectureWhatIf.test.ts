@@ -9,7 +9,7 @@ import { keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
 import { setLectureKeySteps } from '../../../src/store/player/lectureKeySteps.ts'
 import { switchSteppingMode } from '../../../src/store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../../src/store/presentedStop.ts'
-import { experimentResults } from '../../../src/store/session/conclusionOf.ts'
+import { experimentResults, testedRunOf } from '../../../src/store/session/conclusionOf.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
 import { finishedRunOf } from '../../../src/store/session/finishedRunOf.ts'
 import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
@@ -110,7 +110,7 @@ describe('a what-if in a lecture', { tags: ['slow'] }, () => {
   test('tells the user’s changes from the faults of a stop’s own scenario', async () => {
     const listChanges = async () => {
       await testCausesOfMainRun(true)
-      return finishedRunOf(opened()).experiments.map(({ change }) => [
+      return testedRunOf(opened()).experiments.map(({ changes: [change] }) => [
         change.action?.do ?? change.settings[0],
         change.isByUser,
       ])
@@ -150,7 +150,7 @@ describe('the cause experiments of the page', { tags: ['slow'] }, () => {
   test('give the last key step the conclusion of `explain`, and keep the frame', async () => {
     await dropRead()
     const before = opened()
-    expect(finishedRunOf(before).experiments).toEqual([])
+    expect(testedRunOf(before).experiments).toEqual([])
     await testCausesOfMainRun()
     const { protocol, recording, scenario } = before
     const { conclusion, causes } = explainRecordedRun(protocol, scenarioOfCurrentBranch(before), recording, scenario)

@@ -54,7 +54,7 @@ export function measureUnreportedMesosTasks(run: FinishedMesosRun): MesosValue {
             kind: 'unreported',
             outcome: `${second ? 'The frameworks do' : `${first} does`} not learn that ${names} finished`,
             // A framework that is not running would miss even an update that arrives.
-            mechanism: tasks.every(({ framework }) => isNodeUp(run.end, framework))
+            mechanism: tasks.some(({ framework }) => isNodeUp(run.end, framework))
               ? traceStatusUpdates(run, tasks)
               : undefined,
           },

@@ -182,6 +182,22 @@ function hasWaitedForDelayedMessage({ recording }: FinishedWebTiersRun, messages
   return messages.some(({ earlierPlans, endStep }) => earlierPlans && awaited.has(endStep))
 }
 
+/** Returns the two replicas of a shard whose first reply answered a hedged request. */
+function findHedgedPart(asks: readonly Message[], messages: readonly Message[], hedge_ms: number) {
+  const replies = messages
+    .filter(({ lost, message }) => !lost && 'shard' in message)
+    .sort((a, b) => a.endStep - b.endStep)
+  return asks
+    .flatMap((ask) => {
+      const first = asks.find(({ to }) => shardOf(to) === shardOf(ask.to)) ?? ask
+      const isFastest = replies.find(({ from }) => shardOf(from) === shardOf(ask.to))?.from === ask.to
+      return isFastest && ask.sentAt_us - first.sentAt_us >= hedge_ms * 1000
+        ? { asked: first.to, answered: ask.to }
+        : []
+    })
+    .at(-1)
+}
+
 /** Explains the duration of a successful request by the reply that completed it. */
 function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Message[]): RequestEnding {
   const { fanOut, hedge_ms } = scenario.config
@@ -222,11 +238,13 @@ function explainLatency({ scenario }: FinishedWebTiersRun, messages: readonly Me
     )
   if (ofKind(messages, 'find').some(({ from }) => from === last.from))
     return end('cacheMiss', 'Cache miss', say`${replica} had a cache miss and had to wait for the database’s disk`)
-  if (hedge_ms > 0 && waited_ms >= hedge_ms)
+  // A hedged request can also save time for a part that is not the last to arrive.
+  const hedged = hedge_ms > 0 && findHedgedPart(isSlow ? ofShard : asks, messages, hedge_ms)
+  if (hedged)
     return end(
       'hedged',
       'Hedged',
-      say`${nameReplicas(asked.slice(0, 1))} had not replied after ${hedge_ms} ms, and ${replica} answered the hedged request`,
+      say`${nameReplicas([hedged.asked])} had not replied after ${hedge_ms} ms, and ${nameReplicas([hedged.answered])} answered the hedged request`,
     )
   if (isSlow)
     return end(

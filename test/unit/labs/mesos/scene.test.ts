@@ -40,5 +40,5 @@ test('an outcome outlines the nodes of its conclusion', async () => {
   const { agents, frameworks } = buildMesosScene(input)
   const outlined = [...agents, ...frameworks].filter(({ active }) => active).map(({ name }) => name)
   expect(input.keyStep.isConclusion).toBe(true)
-  expect(outlined).toEqual(['MPI'])
+  expect(outlined).toEqual(['S1'])
 })

@@ -19,7 +19,7 @@ test.each(LESSONS)('%s has a well-formed explanation', { tags: ['slow'] }, (name
 
 test('the remaining majority elects a leader after a split vote', () => {
   const { conclusion } = changeLesson('raft-election', { actions: [crash('S5', 26)] })
-  expect(conclusion).toMatch(/S2 becomes the leader of term 4, because .*S5 crashed\. .* won a majority/)
+  expect(conclusion).toMatch(/S2 becomes the leader of term 4, because node S5 and node S1 crashed\. .* won a majority/)
   expect(conclusion).toMatch(/S2 and S3 split the vote in term 3/)
 })
 

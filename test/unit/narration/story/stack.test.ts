@@ -48,7 +48,11 @@ describe('the conclusion of a run of all layers', () => {
   test.each([
     ['stack-word-count', { do: 'get', key: 'be' }, /^The read of “be” returns 4.*read quorum of w6 and w1 answered/],
     ['stack-machine-dies', { do: 'recover', node: 'w3' }, /^All five layers use w3 again.*Mesos.*namenode.*Chord/],
-    ['stack-replica-dies', { do: 'crash', node: 'w6' }, /^The store has all 13 counts, because Chord repaired/],
+    [
+      'stack-replica-dies',
+      { do: 'crash', node: 'w6' },
+      /^The store has all 13 counts, because the remaining replicas kept them.*Chord repaired/,
+    ],
   ])('answers the question of %s', (name, action, expected) => {
     const actions = [{ ...action, at_step: changeLesson(name).recording.length }]
     const { lesson } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8'))

@@ -68,7 +68,8 @@ const CONCLUSIONS = {
 
   // Raft
   'raft-majority-down': /No leader can be elected.*crashed.*3 of 5.*S4 reaches only S5/,
-  'raft-new-leader-crashes': /S2 becomes the leader of term 4.*S5 crashed.*split the vote in term 3.*majority/,
+  'raft-new-leader-crashes':
+    /S2 becomes the leader of term 4.*S5 and node S1 crashed.*split the vote in term 3.*majority/,
   'raft-partition-sounds-protective': /^Client B gets no reply to its read of x, because (node )?B crashed\./,
   'raft-pre-vote-unexplained': /S5 is elected at 270 ms instead of 210 ms, because pre-vote added a round trip/,
 
