@@ -44,7 +44,7 @@ function locateMarks(figure: Element, evidence: readonly (readonly Address[])[])
   // The facts are about the end of the run, and a schedule's rows are too close together for a mark.
   if (figure.querySelector('[data-moment="earlier"], [data-diagram="schedule"]')) return []
   const origin = getElementRectInViewport(figure)
-  const avoidText = createTextAvoider(figure, '[data-crash-mark], [marker-end]')
+  const avoidText = createTextAvoider(figure, '[data-crash-mark], [marker-end], [data-arrow-line]')
   return distinctItems(evidence.flat()).flatMap((address) => {
     const shape = findNodeShape(figure, address)
     if (shape === undefined) return []

@@ -9,7 +9,8 @@ export interface ArrowShape {
   head: string | undefined
 }
 
-const BISECTION_STEPS = 16
+const FIRST_SEARCH_STEP = 1 / 64
+const BISECTION_STEPS = 9
 
 /** A thicker line needs a larger head. */
 export const lengthOfArrowHead = (lineWidth: number): number => 6 + 2.2 * lineWidth
@@ -32,12 +33,15 @@ export function shapeArrow(path: MessageTravelPath, lineWidth: number, head: Arr
   }
 }
 
+/** Searches backward from the tip, because an earlier part of a loop can also be near the tip. */
 function findPositionBeforeTip(path: MessageTravelPath, end: number, length: number): number {
   const tip = pointOnTravelPath(path, end)
-  let [far, near] = [0, end]
+  const isFar = (t: number) => distance(pointOnTravelPath(path, t), tip) > length
+  let [far, near] = [end, end]
+  for (let step = FIRST_SEARCH_STEP; far > 0 && !isFar(far); step *= 2) [far, near] = [Math.max(0, end - step), far]
   for (let i = 0; i < BISECTION_STEPS; i++) {
     const middle = (far + near) / 2
-    if (distance(pointOnTravelPath(path, middle), tip) > length) far = middle
+    if (isFar(middle)) far = middle
     else near = middle
   }
   return near

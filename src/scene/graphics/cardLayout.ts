@@ -26,7 +26,7 @@ export interface CardBodySize {
 }
 
 export interface CardContent<Body extends CardBodySize = CardBodySize> {
-  /** Versions of the title, longest first. If none fits, the last one is truncated. */
+  /** Versions of the title, longest first. If none fits, the last one is truncated or left out. */
   title: string | readonly string[]
   /** Versions of a short text in the title's line, longest first. If none fits, the card has no note. */
   note?: string | readonly string[] | undefined
@@ -51,6 +51,8 @@ export interface CardLayout<Body extends CardBodySize = CardBodySize> {
 /** Bold text is wider than the estimate. */
 const BOLD_WIDTH_FACTOR = 1.04
 const TITLE_GAP = 8
+/** A box whose height comes from `heightOfCard` must have space for its body. */
+const ROUNDING_ERROR = 1e-6
 
 const listVersions = (text: CardContent['note']): readonly string[] =>
   typeof text === 'string' ? [text] : (text ?? [])
@@ -85,10 +87,11 @@ function layOutAtDensity<Body extends CardBodySize>(
   density: CardDensity,
 ): CardLayout<Body> {
   const { padding, titleSize, textSize, lineHeight } = density
-  const [left, width] = [box.x + padding, box.width - 2 * padding]
+  const [left, width] = [box.x + Math.min(padding, box.width / 2), Math.max(0, box.width - 2 * padding)]
   const top = box.y + Math.min(0.6 * padding, (box.height - lineHeight) / 2)
   const y = top + lineHeight / 2
-  const swatch = content.hasSwatch ? { x: left, y: y - titleSize / 2, width: titleSize, height: titleSize } : undefined
+  const hasSwatch = content.hasSwatch && titleSize <= width
+  const swatch = hasSwatch ? { x: left, y: y - titleSize / 2, width: titleSize, height: titleSize } : undefined
   const x = left + (swatch ? titleSize + TITLE_GAP - 1 : 0)
   const [titles, notes] = [listVersions(content.title), listVersions(content.note)]
   const [available, size] = [left + width - x, BOLD_WIDTH_FACTOR * titleSize]
@@ -97,16 +100,19 @@ function layOutAtDensity<Body extends CardBodySize>(
   const text =
     firstTextThatFits(titles, available - shortestNoteWidth, size) ??
     firstTextThatFits(titles, available, size) ??
-    truncateTextToWidth(titles.at(-1) ?? '', available, size)
-  const noteX = x + estimateTextWidth(text, size) + TITLE_GAP
-  const noteBox = { x: noteX, y: top, width: Math.max(0, left + width - noteX), height: lineHeight }
+    firstTextThatFits([truncateTextToWidth(titles.at(-1) ?? '', available, size)], available, size) ??
+    ''
+  const noteX = Math.min(x + estimateTextWidth(text, size) + TITLE_GAP, left + width)
+  const noteBox = { x: noteX, y: top, width: left + width - noteX, height: lineHeight }
   const bodyBox = { x: left, y: top + lineHeight, width, height: Math.max(0, box.height - heightOfCard(density, 0)) }
   return {
     density,
     swatch,
     title: { x, y, text },
     note: { ...noteBox, text: firstTextThatFits(notes, noteBox.width, textSize) ?? '' },
-    body: content.bodies?.find((body) => body.height <= bodyBox.height && (body.width ?? 0) <= bodyBox.width),
+    body: content.bodies?.find(
+      (body) => heightOfCard(density, body.height) <= box.height + ROUNDING_ERROR && (body.width ?? 0) <= bodyBox.width,
+    ),
     bodyBox,
   }
 }

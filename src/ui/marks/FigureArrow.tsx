@@ -32,6 +32,7 @@ export function FigureArrow(props: FigureArrowProps) {
     <g {...attributes}>
       <path
         d={shape.line}
+        data-arrow-line
         fill="none"
         stroke={stroke}
         strokeWidth={width}
@@ -40,7 +41,14 @@ export function FigureArrow(props: FigureArrowProps) {
       />
       {head === 'solid' && <path d={shape.head} fill={stroke} stroke="none" />}
       {head === 'open' && (
-        <path d={shape.head} fill="none" stroke={stroke} strokeWidth={width} strokeLinejoin="round" />
+        <path
+          d={shape.head}
+          fill="none"
+          stroke={stroke}
+          strokeWidth={width}
+          strokeLinejoin="round"
+          strokeDasharray="none"
+        />
       )}
       {label && <FigureText anchor="middle" size={13} tone={tone} {...label} />}
       {children}

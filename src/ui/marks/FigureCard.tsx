@@ -4,6 +4,7 @@ import { type PixelRect, padRect } from '../../scene/graphics/geometry.ts'
 import { paintLine, paintShape, type Tone } from '../../scene/graphics/tones.ts'
 import styles from './FigureCard.module.css'
 import { FigureText, type FigureTextProps, IsFigureTextVisibleContext } from './FigureText.tsx'
+import { ANCHOR_POSITIONS } from './LabeledBox.tsx'
 
 /** One version of a card's body. The card calls `draw` with the space below its title. */
 export interface FigureCardBody extends CardBodySize {
@@ -63,7 +64,7 @@ export function FigureCard(props: FigureCardProps) {
         anchor="start"
       />
       <FigureText
-        x={layout.note.x + (anchor === 'end' ? layout.note.width : 0)}
+        x={layout.note.x + ANCHOR_POSITIONS[anchor] * layout.note.width}
         y={layout.title.y}
         text={layout.note.text}
         size={density.textSize}

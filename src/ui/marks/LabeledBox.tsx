@@ -5,7 +5,7 @@ import { FigureText, type FigureTextProps } from './FigureText.tsx'
 
 type BoxTextProps = Omit<FigureTextProps, 'x' | 'y'> & { box: PixelRect }
 
-const ANCHOR_POSITIONS = { start: 0, middle: 0.5, end: 1 }
+export const ANCHOR_POSITIONS = { start: 0, middle: 0.5, end: 1 }
 
 /** A line of text that fits into the width of a box. It is centered vertically and, by default, horizontally. */
 export function BoxText({ box: { x, y, width, height }, anchor = 'middle', ...text }: BoxTextProps) {
