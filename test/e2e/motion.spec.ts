@@ -26,6 +26,7 @@ async function recordAnimation(page, step) {
           pointer: of('[data-pointer][data-tone="new"]', 'd'),
           message: of('[data-stage] [data-message]', 'transform'),
           keys: of('[data-sliding]', 'd') || undefined,
+          sentence: document.querySelector('[data-testid="narration"]').textContent,
           isWriting: written !== null && getComputedStyle(written).animationName !== 'none',
         }
       }),
@@ -42,6 +43,7 @@ test('C3: a step animates the arrival, the state change and the next message in 
   await page.clock.install()
   const adopts = await recordAnimation(page, 10)
   expect(adopts('phase')).toEqual(['landing', 'changing', 'settingOut', 'rest'])
+  expect(adopts('sentence')).toHaveLength(1)
   expect(adopts('message', 'landing').length).toBeGreaterThan(2)
   expect(adopts('pointer', 'changing').length).toBeGreaterThan(2)
   expect(adopts('isWriting', 'changing')).toEqual([true])
@@ -56,37 +58,28 @@ test('C3: a step animates the arrival, the state change and the next message in 
   expect(withoutMotion('pointer')).toEqual(adopts('pointer', 'rest'))
 })
 
-test('between key steps, the sentence changes only when the figure reaches the key step', async ({ page }) => {
-  const [, from, to] = (await modelOf('mesos-two-frameworks')).keySteps
-  await page.clock.install()
-  await openAsUser(page, `#/mesos/mesos-two-frameworks/${from.step}`)
-  await expect(plainNarration(page)).toHaveText(from.claim)
-  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
-  await page.keyboard.press('ArrowRight')
-  const steps = new Set()
-  for (let time_ms = 0; time_ms < 3000; time_ms += 100) {
-    await page.clock.runFor(100)
-    const step = Number(await page.locator('main').getAttribute('data-step'))
-    steps.add(step)
-    await expect(plainNarration(page)).toHaveText(step === to.step ? to.claim : from.claim)
-  }
-  expect(steps.size).toBeGreaterThan(2)
-  expect([...steps].at(-1)).toBe(to.step)
-})
-
-test('the sentence announces equal shares only after the last task has landed', async ({ page }) => {
-  const [, , from, to] = (await modelOf('mesos-drf')).keySteps
-  await page.clock.install()
-  await openAsUser(page, `#/mesos/mesos-drf/${from.step}`)
-  await expect(plainNarration(page)).toHaveText(from.claim)
-  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
-  await page.keyboard.press('ArrowRight')
-  await page.clock.runFor(1500)
-  await expect(page.locator('main')).toHaveAttribute('data-step', String(to.step))
-  await expect(plainNarration(page)).toHaveText(from.claim)
-  await page.clock.runFor(500)
-  await expect(plainNarration(page)).toHaveText(to.claim)
-})
+for (const [mode, isPresenting] of [
+  ['a lesson', false],
+  ['presenter mode', true],
+]) {
+  test(`in ${mode}, the sentence of a key step appears when its motion starts`, async ({ page }) => {
+    const [, , from, to] = (await modelOf('mesos-drf')).keySteps
+    await page.clock.install()
+    await openAsUser(page, `#/mesos/mesos-drf/${from.step}`)
+    if (isPresenting) await page.keyboard.press('p')
+    await expect(plainNarration(page)).toHaveText(from.claim)
+    await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
+    await page.keyboard.press('ArrowRight')
+    const steps = new Set()
+    for (let time_ms = 0; time_ms < 3000; time_ms += 100) {
+      await expect(plainNarration(page)).toHaveText(to.claim)
+      steps.add(Number(await page.locator('main').getAttribute('data-step')))
+      await page.clock.runFor(100)
+    }
+    expect(steps.size).toBeGreaterThan(1)
+    expect([...steps].at(-1)).toBe(to.step)
+  })
+}
 
 test('the pair that the sentence follows travels along its lane to the reducer', async ({ page }) => {
   const from = (await modelOf('mapreduce-word-count')).keySteps[6]

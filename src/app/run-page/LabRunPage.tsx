@@ -5,6 +5,7 @@ import { useHeadlineIfSelectionChanged, useLogicalTimeSettings } from '../../fea
 import type { Lab, LabViews } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { currentConclusion, currentKeyStepHeadline } from '../../store/player/keySteps.ts'
+import { useNarratedRun } from '../../store/player/narratedRun.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import { BackgroundRenderer } from '../../store/player/shownRun.tsx'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
@@ -135,7 +136,8 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const isFullWidth = presenting && !hasSidebar && !hasActivity
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
-  const hasConclusion = !hasActivity && currentConclusion(opened) !== undefined
+  const narrated = useNarratedRun(opened)
+  const hasConclusion = !hasActivity && currentConclusion(narrated) !== undefined
   // A notice below the sentence would shrink the last headline of a lesson, so the summary takes it if there is space.
   // A phone has that space inside its folded summary.
   const isSummaryFolded = useMediaQuery(BREAKPOINTS.phone) && isKeyStepMode
@@ -144,7 +146,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const isLesson = opened.source.builtIn !== undefined && opened.branch === 0 && scenario.beats !== undefined
   const isNoticeInSummary = isLesson && summaryTarget !== undefined && !isCramped
   const isExplainedByLesson =
-    isLesson && isKeyStepMode && !isAtEndOfRun(opened) && currentKeyStepHeadline(opened) !== undefined
+    isLesson && isKeyStepMode && !isAtEndOfRun(narrated) && currentKeyStepHeadline(narrated) !== undefined
   const isTesting = useCauseExperiments()
   const isExporting = useImageCaptureStatus((status) => status.isCapturing)
   // In presenter mode, the card is the next screen, unless the next key press continues a lecture.
@@ -205,7 +207,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                       {hasConclusion && !hasCard && !isExporting && <OutcomeTableButton opened={opened} />}
                       {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice
-                          opened={opened}
+                          opened={narrated}
                           views={views}
                           presenting={presenting}
                           isSpokenOnly={isNoticeInSummary || isExplainedByLesson}

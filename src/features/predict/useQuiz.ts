@@ -2,6 +2,7 @@ import { useLayoutEffect, useMemo, useState } from 'react'
 import { compareNumbers, distinctItems, isEmptyRecord } from '../../engine/text/collections.ts'
 import { narrateStep } from '../../narration/stepSentence.ts'
 import { currentKeyStepHeadline } from '../../store/player/keySteps.ts'
+import { useNarratedRun } from '../../store/player/narratedRun.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { mainView, useIsPresenting, useView } from '../../store/view.ts'
@@ -49,9 +50,11 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuizQuestionG
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
 
+  const { last } = useNarratedRun(opened).frame
+  const isAnswered = last?.index === step && all.some(({ label }) => label === posed?.guess)
   const narration = useMemo(
-    () => guess && frame.last && narrateStep(frame.last, context.names),
-    [guess, frame, context],
+    () => (isAnswered ? last && narrateStep(last, context.names) : undefined),
+    [isAnswered, last, context],
   )
   const answered = answers.map((answer) => answer.question.step)
   const unanswered = quizSteps.filter((item) => !answered.includes(item) && !(isPosed && item === step))
@@ -67,7 +70,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuizQuestionG
     useQuizControls.setState({ choose: isOpen ? byLetter : undefined, goToNextQuestion })
     return () => useQuizControls.setState({}, true)
   })
-  const narrationPrompt = isOpen && isPosed ? question.prompt : narration
+  const narrationPrompt = narration ?? (isOpen && isPosed ? question.prompt : undefined)
   useLayoutEffect(() => {
     mainView.setState({ narrationPrompt })
     return () => mainView.setState({ narrationPrompt: undefined })

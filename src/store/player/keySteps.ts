@@ -97,8 +97,8 @@ function keepEndBeforeAppendedActions(
 }
 
 /**
- * Removes key steps so that each step of the run has at most one: the one nearest to `current` in the lecture. An
- * animation keeps the headline of the step that it starts from, and that must be the screen which was shown last.
+ * Removes key steps so that each step of the run has at most one: the one nearest to `current` in the lecture. So
+ * a later step has its question and not yet its answer, and an earlier step has the screen which was shown last.
  */
 function keepOnePerStep(
   located: readonly KeyStepWithStepNumber[],

@@ -7,7 +7,6 @@ import { finishBackgroundRender, renderInBackground } from './backgroundRender.t
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, playMoves, type ScheduledMove } from './stepAnimation.ts'
 import {
-  endsWithResultMove,
   findAdjacentKeyStep,
   findDrawnStep,
   findPreviousStop,
@@ -23,15 +22,17 @@ const KEY_STEP_READING_ms = 4000
 export const PLAYBACK_SPEEDS = [0.5, 1, 2, 4] as const
 
 export interface AnimationTarget {
-  /** The key step that the current animation is moving to. */
+  /** The step that the current animation is moving to, in either stepping mode. */
+  readonly targetStep: number | undefined
+  /** The same step, if the animation shows only the main moves on the way to a key step. */
   readonly targetKeyStep: number | undefined
-  /** The step that was on screen before that animation. A replay ends at the same step. */
-  readonly startOfAnimation: number
-  /** Whether that animation ends by moving the result into place, which the headline must wait for. */
-  readonly endsWithResult: boolean
 }
 
+const NO_TARGET: AnimationTarget = { targetStep: undefined, targetKeyStep: undefined }
+
 interface Player extends AnimationTarget {
+  /** The step that was on screen before the animation to a key step. A replay ends at the same step. */
+  readonly startOfAnimation: number
   readonly playing: boolean
   readonly speed: number
   readonly steppingMode: SteppingMode
@@ -78,7 +79,7 @@ let pauseTimer: ReturnType<typeof setTimeout> | undefined
 
 function stopMotion(): void {
   clearTimeout(pauseTimer)
-  if (usePlayer.getState().targetKeyStep !== undefined) usePlayer.setState({ targetKeyStep: undefined })
+  if (usePlayer.getState().targetStep !== undefined) usePlayer.setState(NO_TARGET)
   endStepAnimation()
 }
 
@@ -111,6 +112,7 @@ export const usePlayer = create<Player>()((set, get) => {
     if (opened === undefined || atEnd()) return set({ playing: false })
     const next = getNextStepForPlayback(opened)
     if (get().playing ? reducedMotion() : shouldSkipAnimation()) return arriveAt(next)
+    set({ targetStep: next })
     playMovesTo(next, planMovesToStep(opened, next))
   }
 
@@ -118,7 +120,7 @@ export const usePlayer = create<Player>()((set, get) => {
     if (moves.length === 0) return arriveAt(step)
     const showArrival = () => {
       commit(step)
-      set({ targetKeyStep: undefined })
+      set(NO_TARGET)
     }
     playMoves(moves, get().speed, commit, () => renderInBackground(showArrival, () => arriveAt(step)))
   }
@@ -128,7 +130,7 @@ export const usePlayer = create<Player>()((set, get) => {
     if (shouldSkipAnimation()) return arriveAt(keyStep)
     const plan = () => planMovesToKeyStep(opened, keyStep, get().steppingMode)
     const play = (moves: readonly ScheduledMove[]) => {
-      set({ targetKeyStep: keyStep, startOfAnimation, endsWithResult: endsWithResultMove(moves) })
+      set({ targetStep: keyStep, targetKeyStep: keyStep, startOfAnimation })
       playMovesTo(keyStep, moves)
     }
     const moves = plan()
@@ -187,7 +189,7 @@ export const usePlayer = create<Player>()((set, get) => {
   /** Finishes the current animation immediately. */
   function finishAnimation(): void {
     finishBackgroundRender()
-    const step = get().targetKeyStep ?? currentStepAnimation().move?.reachedStep
+    const step = get().targetStep
     stopMotion()
     if (step !== undefined) commit(step)
   }
@@ -222,9 +224,8 @@ export const usePlayer = create<Player>()((set, get) => {
     playing: false,
     speed: 1,
     steppingMode: isEmbeddedWithKeySteps ? 'keySteps' : 'events',
-    targetKeyStep: undefined,
+    ...NO_TARGET,
     startOfAnimation: 0,
-    endsWithResult: false,
     play() {
       finishAnimation()
       if (atEnd()) commit(start())
@@ -252,7 +253,7 @@ export const usePlayer = create<Player>()((set, get) => {
       const startOfAnimation = cursor()
       stopMotion()
       // With a target, a lecture does not take the step at which the animation starts for its current screen.
-      if (!shouldSkipAnimation()) set({ playing: false, targetKeyStep: step, startOfAnimation })
+      if (!shouldSkipAnimation()) set({ playing: false, targetStep: step, targetKeyStep: step, startOfAnimation })
       commit(shouldSkipAnimation() ? step : from)
       const opened = getVisibleRun()
       if (opened && opened.cursor < step) animateToKeyStep(opened, step, startOfAnimation)

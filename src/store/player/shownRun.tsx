@@ -14,15 +14,14 @@ export interface ShownRun {
 const AnimationTargetContext = createContext<ReadOnlyStore<AnimationTarget>>(usePlayer)
 
 /** Returns the animation that belongs to the step on screen. The player itself can be one move ahead. */
-export const useAnimationTarget = (): AnimationTarget =>
+const useAnimationTarget = (): AnimationTarget =>
   useStoreSelector(
     use(AnimationTargetContext),
-    useShallow(({ targetKeyStep, startOfAnimation, endsWithResult }) => ({
-      targetKeyStep,
-      startOfAnimation,
-      endsWithResult,
-    })),
+    useShallow(({ targetStep, targetKeyStep }) => ({ targetStep, targetKeyStep })),
   )
+
+export const useTargetStep = (): number | undefined =>
+  useStoreSelector(use(AnimationTargetContext), ({ targetStep }) => targetStep)
 
 export const useTargetKeyStep = (): number | undefined =>
   useStoreSelector(use(AnimationTargetContext), ({ targetKeyStep }) => targetKeyStep)

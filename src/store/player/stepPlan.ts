@@ -44,5 +44,3 @@ export function planMovesToKeyStep(opened: LoadedRun, keyStep: number, mode: Ste
   // The key step's own frame decides where its messages come to rest.
   return schedule.map((move) => (move.step === to ? { ...move, cursor: keyStep } : move))
 }
-
-export const endsWithResultMove = (moves: readonly ScheduledMove[]): boolean => moves.at(-1)?.phase === 'changing'

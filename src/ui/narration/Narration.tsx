@@ -16,8 +16,6 @@ interface NarrationProps {
   /** The text for screen readers, if it is longer than the visible sentence. */
   spoken?: Sentence
   isLive?: boolean
-  /** Whether the figure has moved on, and the next sentence is about to appear. */
-  isOutdated?: boolean
   /** The style of each node's chip. By default, it shows the node's status in the open run. */
   toneOf?: NodeChipStyleGetter
 }
@@ -26,7 +24,7 @@ interface NarrationProps {
  * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
  * region gives screen readers the same text.
  */
-export function Narration({ sentence, spoken = sentence, isLive = true, isOutdated, toneOf }: NarrationProps) {
+export function Narration({ sentence, spoken = sentence, isLive = true, toneOf }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
   const paragraph = useSentenceBreaks(sentenceToText(sentence))
   const hasFormulas = useHasFormulas()
@@ -38,7 +36,6 @@ export function Narration({ sentence, spoken = sentence, isLive = true, isOutdat
         sentence={sentence}
         ref={paragraph}
         toneOf={toneOf ?? toneInRun}
-        data-outdated={isOutdated || undefined}
         data-testid="narration"
         aria-hidden="true"
       />
@@ -62,7 +59,7 @@ export function NarrationWithoutAriaLive({
   sentence,
   toneOf = getPlainNodeChipStyle,
   ...attributes
-}: Omit<NarrationProps, 'spoken' | 'isLive' | 'isOutdated'> & { ref?: Ref<HTMLParagraphElement> }) {
+}: Omit<NarrationProps, 'spoken' | 'isLive'> & { ref?: Ref<HTMLParagraphElement> }) {
   const text = sentenceToText(sentence)
   const hasFormulas = useHasFormulas()
   // The key gives the browser's page translation a whole new paragraph, instead of only the changed words.

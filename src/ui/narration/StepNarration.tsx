@@ -7,12 +7,12 @@ import {
   finalKeyStepHeadline,
   getHeadlineForUserCodeError,
 } from '../../store/player/keySteps.ts'
+import { useNarratedRun } from '../../store/player/narratedRun.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
-import { useAnimationTarget } from '../../store/player/shownRun.tsx'
 import { currentViewHeadline } from '../../store/player/viewHeadline.ts'
 import { useCurrentLectureStopStore, useLectureTask } from '../../store/presentedStop.ts'
 import { useStoreSelector } from '../../store/runStore.ts'
-import { type LoadedRun, runAtStep } from '../../store/session/openRun.ts'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainView, useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
 
@@ -33,34 +33,24 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
   // A lecture opens a run at step 0 and then jumps to its screen. A screen reader must not speak the step in between.
   const isLoading = useCurrentLectureStopStore((stop) => stop.isLoading)
   const isKeyStepMode = useSteppingMode() === 'keySteps'
-  // The earlier sentence stays until the figure reaches the key step, so that no result is announced before it shows.
-  const { targetKeyStep, startOfAnimation, endsWithResult } = useAnimationTarget()
-  const isWaiting = targetKeyStep !== undefined && (targetKeyStep > opened.cursor || endsWithResult)
-  const heldStep = isWaiting && startOfAnimation <= opened.length ? startOfAnimation : undefined
-  const shown = heldStep === undefined ? opened : runAtStep(opened, heldStep)
+  const narrated = useNarratedRun(opened)
   const toggles = useStoreSelector(mainView, (view) => view.toggles)
   const switchesChangedAtStep = useView((view) => view.switchesChangedAtStep)
-  const viewHeadline = currentViewHeadline(shown, { ...mainView.getState(), toggles, switchesChangedAtStep })
+  const viewHeadline = currentViewHeadline(narrated, { ...mainView.getState(), toggles, switchesChangedAtStep })
   const claim = isKeyStepMode
-    ? (getHeadlineForUserCodeError(shown) ??
+    ? (getHeadlineForUserCodeError(narrated) ??
       (headline ? [headline] : undefined) ??
       viewHeadline ??
-      currentKeyStepHeadline(shown) ??
+      currentKeyStepHeadline(narrated) ??
       // A story's headline may give away the answer to a Predict question.
-      (shown.frame.revealsFuture ? currentStoryHeadline(shown) : undefined) ??
-      finalKeyStepHeadline(shown))
-    : (currentConclusion(shown) ?? (opened.scenario.basedOn ? finalKeyStepHeadline(shown) : undefined))
+      (narrated.frame.revealsFuture ? currentStoryHeadline(narrated) : undefined) ??
+      finalKeyStepHeadline(narrated))
+    : (currentConclusion(narrated) ?? (opened.scenario.basedOn ? finalKeyStepHeadline(narrated) : undefined))
   const sentence =
     said ??
     asked ??
     (task && parseKeyStepHeadline(task.claim, opened.frame.addresses)) ??
     claim ??
-    narrationForFrame(shown.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
-  return (
-    <Narration
-      isOutdated={heldStep !== undefined && task === undefined}
-      sentence={sentence}
-      spoken={isLoading ? [] : sentence}
-    />
-  )
+    narrationForFrame(narrated.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
+  return <Narration sentence={sentence} spoken={isLoading ? [] : sentence} />
 }

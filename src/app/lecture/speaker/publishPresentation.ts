@@ -9,6 +9,7 @@ import {
   keyStepsOfRun,
 } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
+import { getNarratedRun } from '../../../store/player/narratedRun.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { currentViewHeadline } from '../../../store/player/viewHeadline.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
@@ -125,7 +126,8 @@ function runForwardedCommand(id: string): void {
 }
 
 function getPresentationState(): PresentationState {
-  const run = isRunPageOpen() ? getVisibleRun() : undefined
+  const visible = isRunPageOpen() ? getVisibleRun() : undefined
+  const run = visible && getNarratedRun(visible, usePlayer.getState().targetStep)
   const ahead = run && findPathOfNextKeyStep(run)
   const state: PresentationState = {
     title: run?.scenario.title,
