@@ -112,10 +112,13 @@ function AppShell() {
   const panes = layer?.views.panes.filter(({ id }) => id === 'Checks' || layer.lens.panes.includes(id))
   usePageTitle(page, lab)
   const isChoosingStep = useIsChoosingLectureStep() && page?.kind !== 'editor'
-  const { topic, hasActivity, isStudying } = useCurrentLectureStopStore()
+  const { topic, hasActivity, hasPanelColumn, isStudying } = useCurrentLectureStopStore()
   const dialog = useDialogs((dialogs) => dialogs.open)
   return (
-    <div className={`${styles.app} ${presenting ? styles.presenting : ''}`}>
+    <div
+      className={`${styles.app} ${presenting ? styles.presenting : ''}`}
+      data-panel-column={hasPanelColumn || undefined}
+    >
       {!presenting && (
         <div className={styles.top}>
           <AppHeader lab={isStudying ? undefined : lab} page={page} views={isStudying ? undefined : views} />

@@ -23,6 +23,8 @@ interface PresentedStop {
   readonly fixedToggles: LectureKeyStep['show']
   /** Whether a text, a question or a task is shown beside the run or page. */
   readonly hasActivity: boolean
+  /** Whether that panel's column stays free. A stop with a question has it on every screen, so its figure never moves. */
+  readonly hasPanelColumn: boolean
   /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
   readonly isStudying: boolean
   /** Whether the run or page has not yet reached the screen's step or settings. */
@@ -42,6 +44,7 @@ export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({
   task: undefined,
   fixedToggles: undefined,
   hasActivity: false,
+  hasPanelColumn: false,
   isStudying: false,
 }))
 

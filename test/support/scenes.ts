@@ -32,7 +32,7 @@ export async function listSceneInputs(
     const atStep = { ...opened, cursor: step, frame: opened.recording.frame(step) }
     const run = definition.in_flight ? rewindRunToShowMessageInFlight(atStep) : atStep
     return {
-      ...describeRunForScene(run, { steppingMode: 'keySteps', targetKeyStep: undefined }),
+      ...describeRunForScene(run, { steppingMode: 'keySteps', targetStep: undefined, targetKeyStep: undefined }),
       ...area,
       canEdit: true,
       canInspect: area.maxTextScale === 1,

@@ -83,6 +83,8 @@ function publishScreen(): void {
   const hasPanel = { plain: false, question: !isWhatIf, answer: !isWhatIf, task: true, problem: false }[
     current?.kind ?? 'plain'
   ]
+  const canHavePanel = stop !== undefined && HAS_SIDE_PANEL[stop.kind]
+  const hasActivity = canHavePanel && (hasPanel || current?.body !== undefined)
   const task = current?.kind === 'task' ? current : undefined
   if (setLectureKeySteps(stop && { stop, current, onSelect })) mainSession.getState().refreshFrame()
   useScreenNumber.setState({
@@ -101,7 +103,8 @@ function publishScreen(): void {
     // While a task loads, the previous run may still be open, and the task must not evaluate it.
     task: !isLoading || task === useCurrentLectureStopStore.getState().task ? task : undefined,
     fixedToggles: isStudying || task ? current?.show : undefined,
-    hasActivity: stop !== undefined && HAS_SIDE_PANEL[stop.kind] && (hasPanel || current?.body !== undefined),
+    hasActivity,
+    hasPanelColumn: hasActivity || (canHavePanel && !isWhatIf && stop.beats.some(({ kind }) => kind === 'question')),
     isLoading,
     isAssignment: isShown && isStudentCopy(lecture),
     hasFormulas: isShown && lecture.formulas,

@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from 'react'
 import { applyViewTogglesOfKeyStep, rewindRunToShowMessageInFlight } from '../../store/player/keyStepDisplay.ts'
 import { currentConclusion, keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { useHasRunEnded } from '../../store/player/runEnd.ts'
 import { useDisplayedKeyStep } from '../../store/player/useDisplayedKeyStep.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
@@ -15,7 +16,8 @@ export function KeyStepTogglesProvider({ children }: { children: ReactNode }) {
   const userView = useViewStore()
   const displayed = useDisplayedKeyStep()?.definition
   const opened = useLoadedRun()
-  const outcome = opened && currentConclusion(opened) && keyStepsOfRun(opened).at(-1)?.definition.show
+  const ended = useHasRunEnded(opened) ? opened : undefined
+  const outcome = ended && currentConclusion(ended) && keyStepsOfRun(ended).at(-1)?.definition.show
   // All messages mode ends on the same sentence. It keeps its own figure, but hides the marks that would distract.
   const hidden = useMemo(
     () => outcome && Object.fromEntries(Object.entries(outcome).filter(([, isOn]) => !isOn)),

@@ -7,6 +7,7 @@ import { useCurrentPanel } from '../../store/panel.ts'
 import { currentConclusion, currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useNarratedRun } from '../../store/player/narratedRun.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
+import { isAtEndOfRun, useHasRunEnded } from '../../store/player/runEnd.ts'
 import { BackgroundRenderer } from '../../store/player/shownRun.tsx'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useFigureTextScale } from '../../store/presenterZoom.ts'
@@ -26,7 +27,6 @@ import { FeatureSlot, RunPageFeaturesContext } from '../../ui/slots.tsx'
 import { HoldStillDuringAnimation } from '../../ui/stage/HoldStillDuringAnimation.tsx'
 import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
-import { isAtEndOfRun } from '../../ui/stage/SummaryCardContainer.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
@@ -106,7 +106,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   // be missing.
   useUnreachedKeyStepWarning(isLayer ? undefined : opened)
   useMarkLessonFinished(isLayer ? undefined : opened)
-  const { isStudying, hasActivity } = useCurrentLectureStopStore()
+  const { isStudying, hasActivity, hasPanelColumn } = useCurrentLectureStopStore()
   // The lecture explains its own screens, and a notice or summary could give away an answer.
   const isGuided = isStudying || hasActivity
   const showsControls = useView((view) => !(isStudying || presenting) || view.toggles.controls === true)
@@ -133,9 +133,10 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
     revealsFuture && !presenting && panes.find((item) => item.id === 'Checks' && item !== shownPane)
   const SidebarWrapper = panel ? WholeRunScope : Fragment
   const hasSidebar = hasSummary || shownPane !== undefined
-  const isFullWidth = presenting && !hasSidebar && !hasActivity
+  const isFullWidth = presenting && !hasSidebar && !hasPanelColumn
   const hasIntro = opened.cursor === 0 && revealsFuture && !panel && !logicalTime && views.intro?.isFor(opened)
   const Intro = hasIntro ? views.intro?.Screen : undefined
+  const hasEnded = useHasRunEnded(opened)
   const narrated = useNarratedRun(opened)
   const hasConclusion = !hasActivity && currentConclusion(narrated) !== undefined
   // A notice below the sentence would shrink the last headline of a lesson, so the summary takes it if there is space.
@@ -204,7 +205,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {hasConclusion && !hasCard && !isExporting && <OutcomeTableButton opened={opened} />}
+                      {hasConclusion && hasEnded && !hasCard && !isExporting && <OutcomeTableButton opened={opened} />}
                       {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice
                           opened={narrated}

@@ -1,8 +1,9 @@
 import { useEffect } from 'react'
+import { useHasRunEnded } from '../../store/player/runEnd.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useRunSummaryAvailability } from '../../store/summary.ts'
 import { mainView, useView } from '../../store/view.ts'
-import { isAtEndOfRun, useSummaryContainerStore } from '../../ui/stage/SummaryCardContainer.tsx'
+import { useSummaryContainerStore } from '../../ui/stage/SummaryCardContainer.tsx'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 
 /**
@@ -13,8 +14,7 @@ export function useSummaryCardContainer(opened: LoadedRun | undefined): HTMLElem
   const slot = useSummaryContainerStore(({ element }) => element)
   const revealsFuture = useView((view) => view.revealsFuture)
   const isExporting = useImageCaptureStatus((status) => status.isCapturing)
-  const isDue =
-    opened !== undefined && isAtEndOfRun(opened) && opened.scenario.goal === undefined && revealsFuture && !isExporting
+  const isDue = useHasRunEnded(opened) && opened?.scenario.goal === undefined && revealsFuture && !isExporting
   const isForSidebar = isDue && slot === null
   useEffect(() => {
     if (!isForSidebar) return

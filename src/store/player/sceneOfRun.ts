@@ -8,6 +8,8 @@ import { type LoadedRun, scenarioOfCurrentBranch } from '../session/openRun.ts'
 import { findDisplayedKeyStep, type PlayerPosition } from './keyStepDisplay.ts'
 import { currentConclusion, keyStepsOfRun } from './keySteps.ts'
 import { lectureKeyStepsOf } from './lectureKeySteps.ts'
+import type { AnimationTarget } from './player.ts'
+import { hasRunEnded } from './runEnd.ts'
 
 function withoutWording(keyStep: KeyStepWithStepNumber): SceneKeyStep {
   const { step, definition, isDerived = false, isConclusion = false } = keyStep
@@ -35,14 +37,14 @@ const sceneKeySteps = new WeakMap<readonly KeyStepWithStepNumber[], readonly Sce
 /** Returns the part of a `SceneInput` that comes from the run and the player. */
 export function describeRunForScene<State, Config, Action extends ScenarioAction>(
   opened: LoadedRun<State, Config, Action>,
-  player: PlayerPosition,
+  player: PlayerPosition & AnimationTarget,
   task?: LectureKeyStep,
 ) {
-  const { frame, scenario, recording, cursor } = opened
+  const { frame, scenario, recording } = opened
   const all = keyStepsOfRun(opened)
   const keySteps = getOrCompute(sceneKeySteps, all, () => all.map(withoutWording))
   const displayed = findOpenQuestion(opened) ?? findDisplayedKeyStep(opened, player)
-  const isAtEnd = recording.complete && cursor > 0 && cursor === recording.length
+  const isAtEnd = hasRunEnded(opened, player.targetStep)
   return {
     frame,
     recording,
@@ -55,6 +57,6 @@ export function describeRunForScene<State, Config, Action extends ScenarioAction
     taskSubjects: task && (task.subjects ?? {}),
     isAnimating: player.targetKeyStep !== undefined,
     isAtEnd,
-    isOutcome: currentConclusion(opened) !== undefined,
+    isOutcome: isAtEnd && currentConclusion(opened) !== undefined,
   }
 }

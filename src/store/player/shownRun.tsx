@@ -14,7 +14,7 @@ export interface ShownRun {
 const AnimationTargetContext = createContext<ReadOnlyStore<AnimationTarget>>(usePlayer)
 
 /** Returns the animation that belongs to the step on screen. The player itself can be one move ahead. */
-const useAnimationTarget = (): AnimationTarget =>
+export const useAnimationTarget = (): AnimationTarget =>
   useStoreSelector(
     use(AnimationTargetContext),
     useShallow(({ targetStep, targetKeyStep }) => ({ targetStep, targetKeyStep })),

@@ -244,13 +244,10 @@ export function StageFigure({
         )}
         {target &&
           createPortal(
-            <HoldStillDuringAnimation>
-              <FigureViewSwitchContext
-                value={views && !opensMenuOnFirstClick && <ViewSwitch {...{ views, toggles }} />}
-              >
-                {actions}
-              </FigureViewSwitchContext>
-            </HoldStillDuringAnimation>,
+            // The switch names the view on screen, so it does not wait for the end of an animation.
+            <FigureViewSwitchContext value={views && !opensMenuOnFirstClick && <ViewSwitch {...{ views, toggles }} />}>
+              <HoldStillDuringAnimation>{actions}</HoldStillDuringAnimation>
+            </FigureViewSwitchContext>,
             target,
           )}
         {menu && 'nodes' in menu && (

@@ -1,5 +1,4 @@
 import { create } from 'zustand'
-import type { LoadedRun } from '../../store/session/openRun.ts'
 
 /**
  * Stores the DOM element into which the end-of-run summary is rendered. If there is no such element, the summary
@@ -13,7 +12,3 @@ const register = (element: HTMLElement | null): void => useSummaryContainerStore
 export function SummaryCardContainer({ className }: { className: string | undefined }) {
   return <div ref={register} className={className} />
 }
-
-/** Whether the cursor is at the last step of a complete run. */
-export const isAtEndOfRun = ({ recording, cursor }: LoadedRun): boolean =>
-  recording.complete && cursor > 0 && cursor === recording.length

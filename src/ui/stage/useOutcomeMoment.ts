@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react'
 import { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
+import { useHasRunEnded } from '../../store/player/runEnd.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { conclusionOf } from '../../store/session/conclusionOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -22,9 +23,10 @@ export function useOutcomeMoment<State>(opened: LoadedRun<State>): [Frame<State>
   const [showsEndOf, setShowsEndOf] = useState<Recording>()
   // A task's sentence is its instruction, and the student acts on the last frame.
   const hasActivity = useCurrentLectureStopStore((stop) => stop.hasActivity)
+  const hasEnded = useHasRunEnded(opened)
   return useMemo(() => {
     const { recording, frame } = opened
-    const isOutcome = !hasActivity && currentConclusion(opened) !== undefined
+    const isOutcome = hasEnded && !hasActivity && currentConclusion(opened) !== undefined
     const { moment, lostMessage } = (isOutcome && conclusionOf(opened)) || {}
     const featureLoss = (one: Frame<State>) =>
       lostMessage === undefined ? one : new Frame(recording, one.cursor, one.revealsFuture, [lostMessage])
@@ -32,5 +34,5 @@ export function useOutcomeMoment<State>(opened: LoadedRun<State>): [Frame<State>
     const isShown = showsEndOf !== recording
     const toggle = () => setShowsEndOf(isShown ? recording : undefined)
     return [isShown ? featureLoss(recording.frame(moment.step)) : frame, { subject: moment.subject, isShown, toggle }]
-  }, [opened, hasActivity, showsEndOf])
+  }, [opened, hasEnded, hasActivity, showsEndOf])
 }

@@ -3,7 +3,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
 import { useSteppingMode } from '../../store/player/player.ts'
 import { describeRunForScene } from '../../store/player/sceneOfRun.ts'
-import { useTargetKeyStep } from '../../store/player/shownRun.tsx'
+import { useAnimationTarget } from '../../store/player/shownRun.tsx'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useRunSummaryAvailability } from '../../store/summary.ts'
@@ -21,12 +21,12 @@ export function useSceneInput<State, Config, Toggle extends string, Action exten
   frame = opened.frame,
 ): SceneInput<State, Config, Toggle | 'table', Action> {
   const steppingMode = useSteppingMode()
-  const targetKeyStep = useTargetKeyStep()
+  const target = useAnimationTarget()
   const task = useLectureTask()
   const permissions = usePermissions()
   const hasSummary = useRunSummaryAvailability(({ isAvailable }) => isAvailable) && permissions.canInspect
   return useMemo(() => {
-    const run = describeRunForScene(opened, { steppingMode, targetKeyStep }, task)
+    const run = describeRunForScene(opened, { steppingMode, ...target }, task)
     return { ...run, ...area, ...permissions, hasSummary, frame, chosen, selected, toggles }
-  }, [opened, steppingMode, targetKeyStep, task, area, permissions, hasSummary, frame, chosen, selected, toggles])
+  }, [opened, steppingMode, target, task, area, permissions, hasSummary, frame, chosen, selected, toggles])
 }

@@ -20,6 +20,7 @@ import {
   updateQuestionState,
   useQuestionStates,
 } from './questionState.ts'
+import { useScrollToExplanation } from './useScrollToExplanation.ts'
 
 /** The choices of a question. A student answers it directly, and a class goes through peer instruction. */
 export function QuestionPanel({ question }: { question: LectureQuestion }) {
@@ -56,6 +57,8 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
   const isRevealed = hasAnswerScreen ? isAnswerScreen : pickedNow !== undefined
   // After the answer, the student can read the explanation of any other choice, one at a time.
   const [inspected, setInspected] = useState<number>()
+  const lastExplained = choices.findLastIndex(({ correct }, i) => correct || i === picked)
+  const list = useScrollToExplanation(isRevealed ? (inspected ?? lastExplained) : undefined)
   const choose = (index: number) => {
     setInspected(isRevealed ? index : undefined)
     if (isRevealed) return
@@ -78,7 +81,7 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
           'Make a prediction'
         )}
       </h2>
-      <ol className={styles.choices} aria-label="Choices">
+      <ol ref={list} className={styles.choices} aria-label="Choices">
         {choices.map(({ text, correct, explanation }, i) => {
           const verdict = isRevealed ? (correct ? 'correct' : i === picked ? 'wrong' : 'other') : undefined
           const Icon = verdict === 'correct' ? Check : verdict === 'wrong' ? X : undefined

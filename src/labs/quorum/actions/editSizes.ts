@@ -1,7 +1,7 @@
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { isAtEndOfRun } from '../../../store/player/runEnd.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
-import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { LAST_STEP_CURSOR } from '../../showOutcome.ts'
 import { isWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from '../sliders/sliderRun.ts'
 import type { QuorumRun } from '../typedRun.ts'

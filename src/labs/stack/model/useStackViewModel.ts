@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { describeRunForScene } from '../../../store/player/sceneOfRun.ts'
-import { useTargetKeyStep } from '../../../store/player/shownRun.tsx'
+import { useAnimationTarget } from '../../../store/player/shownRun.tsx'
 import { useChosenNode } from '../../../store/view.ts'
 import { useCombinedSystemsRun } from '../typedRun.ts'
 import { buildStackViewModelForKeyStep, type CombinedSystemsViewModel } from './stackViewModel.ts'
@@ -11,11 +11,10 @@ export function useStackViewModel(): CombinedSystemsViewModel | undefined {
   const opened = useCombinedSystemsRun()
   const chosen = useChosenNode()
   const steppingMode = useSteppingMode()
-  const targetKeyStep = useTargetKeyStep()
+  const target = useAnimationTarget()
   return useMemo(
     () =>
-      opened &&
-      buildStackViewModelForKeyStep({ ...describeRunForScene(opened, { steppingMode, targetKeyStep }), chosen }),
-    [opened, steppingMode, targetKeyStep, chosen],
+      opened && buildStackViewModelForKeyStep({ ...describeRunForScene(opened, { steppingMode, ...target }), chosen }),
+    [opened, steppingMode, target, chosen],
   )
 }

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../../protocols/threads/state.ts'
+import { useHasRunEnded } from '../../../store/player/runEnd.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSetViewToggle } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -8,7 +9,6 @@ import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
-import { isAtEndOfRun } from '../../../ui/stage/SummaryCardContainer.tsx'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
@@ -32,8 +32,9 @@ function Stage({ opened }: { opened: LoadedRun<ThreadsNodeState, unknown> }) {
   const setToggle = useSetViewToggle()
   // In a challenge, the list of all interleavings would reveal the solution.
   const isChallenge = opened.scenario.goal !== undefined
+  const hasEnded = useHasRunEnded(opened)
   // If the user has no button for the list of all interleavings, the list appears when the run ends.
-  const isListDue = !usePermissions().canInspect && isAtEndOfRun(opened)
+  const isListDue = !usePermissions().canInspect && hasEnded
   const switches = useMemo(
     () => listThreadsPanelToggles(isListDue).filter(({ name }) => !isChallenge || name !== 'orders'),
     [isListDue, isChallenge],
