@@ -19,6 +19,12 @@ declare module 'virtual:lecture-outlines' {
   export default outlines
 }
 
+declare module 'virtual:lesson-slides' {
+  /** Texts such as "Lecture 1, slides 15–28", by a scenario's name or by a page's path, such as `chord/directory`. */
+  const slides: Readonly<Record<string, string>>
+  export default slides
+}
+
 declare module 'virtual:topic-pictures' {
   /** Loads the thumbnails of a topic's main lessons, by topic ID. */
   const loaders: Readonly<Record<string, () => Promise<{ default: import('./thumbnailData.ts').ThumbnailsByPath }>>>

@@ -27,12 +27,13 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
       <h2>Explore</h2>
       <p>Step through a lesson, then change it and see the effect.</p>
       <ul className={styles.lessons}>
-        {topic.lessons.map(describe).map(({ name, path, title }) => (
+        {topic.lessons.map(describe).map(({ name, path, title, slides }) => (
           <li key={name}>
             <a className={guide.tile} href={`#${path}`} data-entry={name}>
               <PrerenderedSvg size={LESSON_THUMBNAIL_SIZE} markup={thumbnails[path] ?? ''} />
               {title}
               <FinishedLessonTick name={name} />
+              {slides && <small data-slides>{slides}</small>}
             </a>
           </li>
         ))}
@@ -56,11 +57,12 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
   )
 }
 
-export function EntryRow({ name, title, ...row }: TopicEntry & { Icon?: typeof Activity }) {
+export function EntryRow({ name, title, slides, ...row }: TopicEntry & { Icon?: typeof Activity }) {
   const label = (
     <>
       {title}
       <FinishedLessonTick name={name} />
+      {slides && <small data-slides>{slides}</small>}
     </>
   )
   return <LinkRow {...row} label={label} />

@@ -1,3 +1,4 @@
+import slidesOfLessons from 'virtual:lesson-slides'
 import { findById, findByName } from '../../engine/text/collections.ts'
 import type { CourseTopic } from '../../labs/catalog.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
@@ -9,6 +10,8 @@ export interface TopicEntry {
   readonly path: string
   readonly title: string
   readonly hint?: string | undefined
+  /** The lecture and the slides that the entry covers. */
+  readonly slides?: string | undefined
 }
 
 export function describeTopicEntry(topic: CourseTopic, lab: LabWithContents, name: string): TopicEntry {
@@ -17,5 +20,12 @@ export function describeTopicEntry(topic: CourseTopic, lab: LabWithContents, nam
   // Within its topic, an entry does not need to name that topic.
   const shortTitle = title.replace(`${topic.title}: `, '')
   const shown = shortTitle === title ? title : shortTitle.replace(/^./, (first) => first.toUpperCase())
-  return { name, path: `/${lab.id}/${name}`, title: name === topic.live ? 'Live system' : shown, hint: page?.hint }
+  const slides = slidesOfLessons[page ? `${lab.id}/${name}` : name]
+  return {
+    name,
+    path: `/${lab.id}/${name}`,
+    title: name === topic.live ? 'Live system' : shown,
+    hint: page?.hint,
+    slides,
+  }
 }
