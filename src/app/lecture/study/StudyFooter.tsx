@@ -1,5 +1,5 @@
 import { ArrowRight, ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
-import { useEffect } from 'react'
+import { type CSSProperties, useEffect } from 'react'
 import {
   isFailureRoundUrl,
   isLiveSystemPage,
@@ -32,7 +32,7 @@ import { warnBeforeRevealingAnswer } from './protectAnswers.ts'
 import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
 import { ScrollDownButton } from './ScrollDownButton.tsx'
 import styles from './StudyFooter.module.css'
-import { listStudyStops, type StudyStop } from './studyStops.ts'
+import { listStudyStops, numberStudyScreen, type StudyStop } from './studyStops.ts'
 
 const HAS_LAB_VIEW: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true }
 
@@ -47,6 +47,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   const stop = findLectureStopOfScreen(lecture, screen)
   const keyStep = findKeyStepOfScreen(lecture, screen)
   const index = stops.findIndex((other) => other.stop === stop)
+  const position = numberStudyScreen(stops, stop, screen.keyStep ?? 0)
   const solvedTask = useSolvedTask((solved) => solved.keyStep)
   const problem = useView(({ page }) => (page?.kind === 'practice' ? page.rest : undefined))
   const isAnswerShown = usePracticeProgress(({ answers }) =>
@@ -135,11 +136,17 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
           )
         ) : (
           <>
-            <b>{index + 1}</b> of {stops.length}
+            Screen <b>{position.number}</b> of {position.count}
           </>
         )}
       </p>
-      <StudyProgressBar lecture={lecture} stops={stops} current={stops[index]} finished={finished} />
+      <StudyProgressBar
+        lecture={lecture}
+        stops={stops}
+        current={stops[index]}
+        keyStep={screen.keyStep ?? 0}
+        finished={finished}
+      />
       <ScrollDownButton />
       <p className={styles.remaining}>
         {items
@@ -166,16 +173,19 @@ interface StudyProgressBarProps {
   readonly lecture: LectureDocument
   readonly stops: readonly StudyStop[]
   readonly current: StudyStop | undefined
+  /** The index of the screen within the current stop. */
+  readonly keyStep: number
   /** The IDs of the finished stops. */
   readonly finished: readonly string[]
 }
 
-/** One group for each section, and one segment for each stop. */
-function StudyProgressBar({ lecture, stops, current, finished }: StudyProgressBarProps) {
+/** One group for each section, and one segment for each stop. The current segment fills screen by screen. */
+function StudyProgressBar({ lecture, stops, current, keyStep, finished }: StudyProgressBarProps) {
   // A section with few stops still needs space for its title.
   const minWidth = `min(88px, ${70 / lecture.sections.length}%)`
+  const filled = `${(100 * (keyStep + 1)) / (current?.stop.beats.length ?? 1)}%`
   return (
-    <ol className={styles.progress}>
+    <ol className={styles.progress} style={{ '--filled': filled } as CSSProperties}>
       {lecture.sections.map(({ title }, i) => {
         const inSection = stops.filter(({ screen }) => screen.section === i)
         return (
