@@ -56,6 +56,8 @@ export interface ProblemPart {
    * Absent if no step shows the value.
    */
   readonly at?: string
+  /** The scenario that has this step, if the problem compares two runs. Defaults to the problem's scenario. */
+  readonly scenario?: PracticeProblem['scenario']
   /**
    * The settings of the logical time diagram at the step that shows the right value, as a URL segment such as
    * `clocks-vector-a-b`. They override the key step's settings.

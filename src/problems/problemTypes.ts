@@ -26,6 +26,10 @@ function defineType(
   return { id, topic, title, load, loadDefinition, loadExercise }
 }
 
+/** Typed range boundaries run as a partition function in the sandbox. */
+const loadSandboxForRanges = async () =>
+  (await import('../protocols/mapreduce/user-functions/sandbox.ts')).loadMapReduceSandbox()
+
 /** The types of practice problems, in the order of the Practice page. */
 export const PROBLEM_TYPES: readonly ProblemTypeWithDefinition[] = [
   defineType(
@@ -84,8 +88,20 @@ export const PROBLEM_TYPES: readonly ProblemTypeWithDefinition[] = [
     'MapReduce and HDFS',
     'Shuffle',
     async () => (await import('./mapreduce/shuffleProblem.ts')).shuffleKeyProblem,
-    // Typed range boundaries run as a partition function in the sandbox.
-    async () => (await import('../protocols/mapreduce/user-functions/sandbox.ts')).loadMapReduceSandbox(),
+    loadSandboxForRanges,
+  ),
+  defineType(
+    'mapreduce-network',
+    'MapReduce and HDFS',
+    'Pairs on the network',
+    async () => (await import('./mapreduce/trafficProblem.ts')).shuffleTrafficProblem,
+    loadSandboxForRanges,
+  ),
+  defineType(
+    'mapreduce-crash',
+    'MapReduce and HDFS',
+    'Worker crash',
+    async () => (await import('./mapreduce/crashProblem.ts')).workerCrashProblem,
   ),
   defineType('spark-stages', 'Spark', 'How many stages?', async () => {
     await loadProtocol('spark')

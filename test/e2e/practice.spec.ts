@@ -71,12 +71,14 @@ test('a set of five problems is scored, and the sixth problem starts a new set',
   await expect(page.locator('[data-set-position="1"] [data-status=unanswered]')).toHaveCount(5)
 })
 
-// One type for each lab that "Show me" opens. `partStepPath.test.ts` checks the links of all types.
+// At least one type for each lab that "Show me" opens. `partStepPath.test.ts` checks the links of all types.
 for (const id of [
   FINGERS,
   'quorum-stale-read',
   'mesos-drf',
   'hdfs-repair',
+  'mapreduce-network',
+  'mapreduce-crash',
   'spark-stages',
   'clocks-timestamps',
   'raft-election',
@@ -88,10 +90,10 @@ for (const id of [
     await expect(page.locator('[data-correct=false]')).toHaveCount(1)
     await expect(practice.showMe(practice.parts(page).last())).toBeVisible()
     if (last > 0) await practice.explainCorrect(page).click()
-    for (const [index, { at }] of problem.parts.entries()) {
+    for (const [index, { at, scenario = problem.scenario }] of problem.parts.entries()) {
       const showMe = practice.showMe(practice.parts(page).nth(index))
       await showMe.click()
-      const { claim } = (problem.scenario.beats as { at: string; claim: string }[]).find((keyStep) => keyStep.at === at)
+      const { claim } = (scenario.beats as { at: string; claim: string }[]).find((keyStep) => keyStep.at === at)
       const readHeadline = async () => stripHeadlineMarkup(await plainNarration(page).textContent())
       await expect.poll(readHeadline).toContain(stripHeadlineMarkup(claim))
       await expect(common.errorNotices(page).or(common.infoNotices(page))).toHaveCount(0)

@@ -47,7 +47,7 @@ export function GradedPracticeAnswer({ problem, entries, isSecondTry, children }
   async function showStep(scenario: object, part: ProblemPart, index: number): Promise<void> {
     try {
       const path = await findUrlOfStepThatExplainsAnswer(scenario, part, values[index])
-      rememberPageThatOpenedRun('problem', scenario)
+      rememberPageThatOpenedRun('problem', part.scenario ?? scenario)
       requestAnswerFocus(problem, index)
       navigateToPath(path)
     } catch (error) {

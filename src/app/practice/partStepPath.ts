@@ -14,7 +14,7 @@ export async function findUrlOfStepThatExplainsAnswer(
   part: ProblemPart,
   entered: ProblemPartValue | undefined,
 ): Promise<string> {
-  const parsed = await readScenario(JSON.stringify(document))
+  const parsed = await readScenario(JSON.stringify(part.scenario ?? document))
   if (!parsed.ok) throw new Error(formatErrorLines(parsed.errors).join(' '))
   const { scenario } = parsed
   const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)

@@ -1,19 +1,16 @@
 import { createArray, maxOverItems } from '../../engine/text/collections.ts'
 import type { ObservedReducer } from '../../page-models/mapreduce/word-count-exercise/observedReducers.ts'
 import type { FigureColorName, FigureShape, ProblemFigure } from '../figure.ts'
-import { drawFigureText } from '../figure.ts'
-import { formatShufflePair, type ShuffleQuestion } from './shuffleTask.ts'
+import { formatShufflePair, type ShuffleQuestion, type SummingJob } from './shuffleTask.ts'
+import { drawTaskCard, type TaskCardColumn, taskCardHeight } from './taskCard.ts'
 
 const MIN_WIDTH = 480
 const CHARACTER_WIDTH = 10
 const GAP = 12
-const LINE_HEIGHT = 26
 const COMBINER_HEIGHT = 30
 const SHUFFLE_HEIGHT = 80
 
-const cardHeight = (lineCount: number) => 48 + LINE_HEIGHT * lineCount
-
-export function describeMapOutputs({ mapOutputs }: ShuffleQuestion): string {
+export function describeMapOutputs({ mapOutputs }: SummingJob): string {
   return mapOutputs.map((pairs, i) => `Map task ${i} emits ${pairs.map(formatShufflePair).join(', ')}.`).join(' ')
 }
 
@@ -30,9 +27,9 @@ export function drawShuffleFigure(task: ShuffleQuestion, observed?: readonly Obs
     widthFor(mapOutputs.length, mapOutputs.flat().map(formatShufflePair)),
     widthFor(reducers, groups?.flat().map(({ text }) => text) ?? []),
   )
-  const mapHeight = cardHeight(maxOverItems(mapOutputs, ({ length }) => length))
-  const reducerHeight = cardHeight(maxOverItems(groups ?? [], ({ length }) => length, 3))
-  const columnOf = (index: number, count: number): Column => {
+  const mapHeight = taskCardHeight(maxOverItems(mapOutputs, ({ length }) => length))
+  const reducerHeight = taskCardHeight(maxOverItems(groups ?? [], ({ length }) => length, 3))
+  const columnOf = (index: number, count: number): TaskCardColumn => {
     const pitch = (width + GAP - 4) / count
     return { center: Math.round(2 + pitch * index + (pitch - GAP) / 2), width: Math.floor(pitch - GAP) }
   }
@@ -43,13 +40,13 @@ export function drawShuffleFigure(task: ShuffleQuestion, observed?: readonly Obs
     const column = columnOf(i, mapOutputs.length)
     const lines = pairs.map((pair) => ({ text: formatShufflePair(pair), tone: toneOf(pair[0]) }))
     return [
-      ...drawCard(column, 2, mapHeight, `Map task ${i}`, lines),
-      ...(combiner ? drawCard(column, 2 + mapHeight, COMBINER_HEIGHT, 'Combiner', []) : []),
+      ...drawTaskCard(column, 2, mapHeight, `Map task ${i}`, lines),
+      ...(combiner ? drawTaskCard(column, 2 + mapHeight, COMBINER_HEIGHT, 'Combiner', []) : []),
     ]
   })
   const reducerCards = createArray(reducers, (i) => {
     const lines = groups?.[i]?.map(({ other, text }) => ({ text, tone: toneOf(other) }))
-    return drawCard(
+    return drawTaskCard(
       columnOf(i, reducers),
       reducerTop,
       reducerHeight,
@@ -83,25 +80,4 @@ export function drawShuffleFigure(task: ShuffleQuestion, observed?: readonly Obs
     description: [describeMapOutputs(task), ...inputs].join(' '),
     shapes: [...transfers, ...maps, ...reducerCards.flat()],
   }
-}
-
-interface Column {
-  readonly center: number
-  readonly width: number
-}
-
-function drawCard(
-  { center, width }: Column,
-  top: number,
-  height: number,
-  title: string,
-  lines: readonly { text: string; tone: FigureColorName }[],
-): FigureShape[] {
-  return [
-    { kind: 'box', x: center - width / 2, y: top, width, height, fill: 'paper', stroke: 'muted', strokeWidth: 1.5 },
-    drawFigureText(center, top + 16, title, { isBold: true }),
-    ...lines.map(({ text, tone }, i) =>
-      drawFigureText(center, top + 50 + LINE_HEIGHT * i, text, { size: 18, tone, isBold: tone === 'key' }),
-    ),
-  ]
 }

@@ -46,7 +46,10 @@ export function explainWrongReducerInputValues(
 }
 
 /** A number that several mistakes give does not show which one the student made, so it gets only the method. */
-function explainOnlyMatchingMistake(candidates: readonly (string | false)[], method: string): string | undefined {
+export function explainOnlyMatchingMistake(
+  candidates: readonly (string | false)[],
+  method: string,
+): string | undefined {
   const reasons = candidates.filter((reason) => reason !== false)
   return reasons.length > 1 ? method : reasons[0]
 }

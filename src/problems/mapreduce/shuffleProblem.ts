@@ -5,15 +5,14 @@ import {
   type ObservedReducer,
   observeReducers,
 } from '../../page-models/mapreduce/word-count-exercise/observedReducers.ts'
-import { WORD_COUNT_EXERCISE_LIMITS } from '../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import {
   formatReducerLetterRange,
   HASH_FUNCTION_NAMES,
   partitionHashOf,
 } from '../../protocols/mapreduce/data/partitioners.ts'
-import type { ProblemDefinition, ProblemFieldTexts, SolvedProblem } from '../definition.ts'
-import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
+import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
+import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemPart } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
@@ -24,61 +23,33 @@ import {
   explainWrongReducerInputValues,
   explainWrongShufflePairCount,
 } from './shuffleMistakes.ts'
-import {
-  chooseShuffleQuestion,
-  formatShufflePair,
-  parseMapTaskOutputs,
-  parseRangeBoundaries,
-  type ShuffleAnswer,
-  type ShuffleQuestion,
-  shuffleKeysOf,
-} from './shuffleTask.ts'
-
-const usesRanges = ({ partitioner }: ProblemFieldTexts) => partitioner === 'firstLetter'
+import { chooseShuffleQuestion, type ShuffleAnswer, type ShuffleQuestion, shuffleKeysOf } from './shuffleTask.ts'
+import { createSummingJobScenario, formatSummingJob, parseSummingJob, SUMMING_JOB_FIELDS } from './summingJob.ts'
 
 export const shuffleKeyProblem: ProblemDefinition<ShuffleQuestion> = {
   fields: {
-    maps: { label: 'Map tasks (one per line, as pairs or as text)', width: 340, lines: 3 },
+    maps: SUMMING_JOB_FIELDS.maps,
     key: { label: 'Key to follow', width: 110 },
-    reducers: { label: 'Reducers', width: 72 },
+    reducers: SUMMING_JOB_FIELDS.reducers,
     combiner: { label: 'Combiner', options: { off: 'Off', on: 'On' } },
-    partitioner: {
-      label: 'Partition by',
-      options: { hash: 'Java String hash', text: 'Hadoop Text hash', firstLetter: 'Key ranges' },
-    },
-    boundaries: {
-      label: 'Range boundaries, such as k (empty: equal ranges)',
-      width: 320,
-      isHidden: (texts) => !usesRanges(texts),
-    },
+    partitioner: SUMMING_JOB_FIELDS.partitioner,
+    boundaries: SUMMING_JOB_FIELDS.boundaries,
   },
   parse(fields) {
-    const task = {
-      mapOutputs: fields.read('maps', parseMapTaskOutputs),
-      reducers: fields.integer('reducers', 1, WORD_COUNT_EXERCISE_LIMITS.reducers),
-      combiner: fields.texts.combiner === 'on',
-      partitioner: fields.texts.partitioner as ShuffleQuestion['partitioner'],
-      key: fields.texts.key?.trim() ?? '',
-    }
-    const boundaries = usesRanges(fields.texts)
-      ? fields.read('boundaries', (text) => parseRangeBoundaries(text, task.reducers))
-      : []
-    const keys = shuffleKeysOf(task)
-    const key = [task.key, task.key.toLowerCase()].find((wanted) => keys.includes(wanted))
+    const job = parseSummingJob(fields)
+    const typedKey = fields.texts.key?.trim() ?? ''
+    const keys = shuffleKeysOf(job)
+    const key = [typedKey, typedKey.toLowerCase()].find((wanted) => keys.includes(wanted))
     return {
-      ...task,
-      ...(boundaries.length > 0 && { boundaries }),
+      ...job,
+      combiner: fields.texts.combiner === 'on',
       key: key ?? fields.refuse('key', `Enter a key that a map task emits, such as ${keys[0]}.`),
     }
   },
-  format: ({ mapOutputs, key, reducers, combiner, partitioner = 'hash', boundaries = [] }) => ({
-    maps: mapOutputs.map((pairs) => pairs.map(formatShufflePair).join(', ')).join('\n'),
-    key,
-    reducers,
-    combiner: combiner ? 'on' : 'off',
-    partitioner,
-    boundaries: boundaries.join(', '),
-  }),
+  format(task) {
+    const { maps, reducers, ...partitioning } = formatSummingJob(task)
+    return { maps, key: task.key, reducers, combiner: task.combiner ? 'on' : 'off', ...partitioning }
+  },
   generate: chooseShuffleQuestion,
   solve,
 }
@@ -98,7 +69,7 @@ const MAX_LISTED_VALUES = 6
 
 function solve(task: ShuffleQuestion): SolvedProblem {
   const { key, reducers, combiner, mapOutputs } = task
-  const scenario = scenarioOf(task)
+  const scenario = createSummingJobScenario(task, combiner, `The shuffle of key ${key}`)
   const run = runScenarioAndObserveSteps(narratedMapReduceProtocol, scenario, (world) =>
     observeReducers(mapReduceClusterOf(world)),
   )
@@ -238,35 +209,4 @@ function rulesOf(task: ShuffleQuestion): string {
       ? 'The combiner runs once on the whole output of each map task. Both the combiner and reduce add up the values of a key.'
       : 'The job has no combiner. Reduce adds up the values of a key.',
   ].join(' ')
-}
-
-/** The built-in job has only equal ranges, so other ranges need a job with its own partition function. */
-const createRangeJob = (boundaries: readonly string[]) => ({
-  map: '(key, value) => [[key, value]]',
-  reduce: '(key, values) => values.reduce((sum, value) => sum + value, 0)',
-  partition: `(key) => ${JSON.stringify(boundaries)}.filter((boundary) => String(key).toLowerCase() >= boundary).length`,
-})
-
-function scenarioOf({
-  boundaries,
-  key,
-  mapOutputs,
-  reducers,
-  combiner,
-  partitioner = 'hash',
-}: ShuffleQuestion): Record<string, unknown> {
-  return {
-    ...createProblemScenarioHeader('mapreduce', `The shuffle of key ${key}`),
-    config: {
-      input: { pairs: mapOutputs },
-      reducers,
-      combiner,
-      ...(boundaries ? { job: createRangeJob(boundaries) } : { partitioner }),
-      replication: 1,
-      workers: mapOutputs.length,
-      // The job has so few pairs that, at the default speeds, its tasks would be too short to see on the timeline.
-      costs: { read_mb_s: 1, map_mb_s: 0.00001, reduce_mb_s: 0.00001, net_mb_s: 0.001 },
-    },
-    actions: [{ do: 'submit' }],
-  }
 }

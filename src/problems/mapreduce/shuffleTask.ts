@@ -12,15 +12,19 @@ import { reducerForKey } from '../../protocols/mapreduce/data/partitioners.ts'
 import { wordCountMap } from '../../protocols/mapreduce/data/taskExecution.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 
-export interface ShuffleQuestion {
+/** A job that adds up the values of each key. */
+export interface SummingJob {
   /** The pairs that each map task emits, before a combiner runs. */
   readonly mapOutputs: readonly (readonly ShufflePair[])[]
   readonly reducers: number
-  readonly combiner: boolean
   /** Defaults to `hash`. */
   readonly partitioner?: Partitioner
   /** The first key of each range after the first range, in lowercase. They replace the equal ranges of `firstLetter`. */
   readonly boundaries?: readonly string[]
+}
+
+export interface ShuffleQuestion extends SummingJob {
+  readonly combiner: boolean
   /** The key that the problem asks about. */
   readonly key: string
 }
@@ -103,7 +107,7 @@ export function emittedValuesOfAskedKey({ mapOutputs, key }: ShuffleQuestion): n
     .filter((values) => values.length > 0)
 }
 
-export function shuffleKeysOf({ mapOutputs }: ShuffleQuestion): string[] {
+export function shuffleKeysOf({ mapOutputs }: SummingJob): string[] {
   return distinctItems(mapOutputs.flat().map(([key]) => key)).sort()
 }
 

@@ -24,6 +24,12 @@ export function recordProblem(problem: PracticeProblem) {
   return latest
 }
 
+/** Returns the problem, or one problem for each part if the parts refer to different runs. */
+export const splitProblemByRun = (problem: PracticeProblem): PracticeProblem[] =>
+  problem.parts.some(({ scenario }) => scenario)
+    ? problem.parts.map((part) => ({ ...problem, scenario: part.scenario ?? problem.scenario, parts: [part] }))
+    : [problem]
+
 /** The page hides the headline of a key step whose checks fail, or that shares its step with another key step. */
 export function expectHeadlinesShown(problem: PracticeProblem): void {
   const { protocol, recording, keySteps, steps } = recordProblem(problem)

@@ -6,7 +6,7 @@ import type { PracticeProblem, ProblemPart, ProblemPartValue } from '../../../sr
 import { createProblemRandomGenerator } from '../../../src/problems/problemRandom.ts'
 import { PROBLEM_TYPES } from '../../../src/problems/problemTypes.ts'
 import { inputCount } from '../../support/inputCount.ts'
-import { recordProblem } from './keyStepChecks.ts'
+import { recordProblem, splitProblemByRun } from './keyStepChecks.ts'
 
 /** The result of a direct computation: the problem's `answer`, and the `expected` value of each part. */
 export interface DirectSolution {
@@ -92,7 +92,9 @@ function expectMarking(problem: PracticeProblem, right: readonly ProblemPartValu
 }
 
 export function expectStepsInRun(problem: PracticeProblem, name: string): void {
-  const { keySteps, steps } = recordProblem(problem)
-  const reached = keySteps.filter((_, index) => steps[index] !== undefined).map(({ at }) => at)
-  for (const { at } of problem.parts) if (at !== undefined) expect(reached, name).toContain(at)
+  for (const ofOneRun of splitProblemByRun(problem)) {
+    const { keySteps, steps } = recordProblem(ofOneRun)
+    const reached = keySteps.filter((_, index) => steps[index] !== undefined).map(({ at }) => at)
+    for (const { at } of ofOneRun.parts) if (at !== undefined) expect(reached, name).toContain(at)
+  }
 }

@@ -16,7 +16,8 @@ for (const { id, load } of PROBLEM_TYPES)
       const linkedProblem = { ...problem, scenario: toScenarioDocument(parsed.link.scenario.scenario) }
       expectHeadlinesShown(linkedProblem)
       const { keySteps, steps } = recordProblem(linkedProblem)
-      const { claim } = (problem.scenario.beats as { at: string; claim: string }[]).find(({ at }) => at === part.at)
+      const beats = (part.scenario ?? problem.scenario).beats as { at: string; claim: string }[]
+      const { claim } = beats.find(({ at }) => at === part.at)
       expect(keySteps[steps.indexOf(parsed.link.cursor)]?.claim, part.label).toBe(claim)
     }
   })
