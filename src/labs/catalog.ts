@@ -27,6 +27,8 @@ export interface CourseTopic {
   readonly challenges?: readonly string[]
   /** The scenario in which the Practice part starts Predict mode. */
   readonly predict?: string
+  /** Scenarios that no list offers. They still open, because stored links and lectures name them. */
+  readonly unlisted?: readonly string[]
 }
 
 /** All topics, in teaching order. */
@@ -193,20 +195,21 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     lab: 'mapreduce',
     chapter: { id: 'chapter-hdfs', figures: ['finding-the-blocks/2', 'replacing-a-replica/3'] },
     lessons: [
-      'mapreduce-hdfs-write',
+      'mapreduce-hdfs-blocks',
       'mapreduce-hdfs-read',
       'mapreduce-hdfs-silent',
       'mapreduce-hdfs-append',
       'mapreduce-hdfs-rebalance',
       'mapreduce-hdfs-cluster',
     ],
-    highlights: { 'mapreduce-hdfs-write': 'Writing a file', 'mapreduce-hdfs-silent': 'Two datanodes crash' },
+    highlights: { 'mapreduce-hdfs-blocks': 'Writing a file', 'mapreduce-hdfs-silent': 'Two datanodes crash' },
     live: 'hdfs-live',
     more: { 'Design decisions': ['blocks', 'scan', 'hdfs-disks', 'hdfs-standby'] },
     problems: ['hdfs-placement', 'hdfs-repair'],
     exercises: { 'hdfs-exercise': 'HDFS blocks' },
     challenges: ['mapreduce-challenge-lost-block'],
-    predict: 'mapreduce-hdfs-write',
+    predict: 'mapreduce-hdfs-blocks',
+    unlisted: ['mapreduce-hdfs-write'],
   },
   {
     id: 'spark',

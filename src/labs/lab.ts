@@ -21,12 +21,14 @@ export interface TaskCodeEditorProps {
   readonly onType?: ((name: string, code: string) => void) | undefined
 }
 
-/** A menu entry for a file in `public/scenarios`. All fields except `name` and `group` are copied from that file. */
+/** A menu entry for a file in `public/scenarios`. Its title and search terms come from that file. */
 export interface BuiltInScenario {
   readonly name: string
   readonly title: string
   /** The heading under "More lessons" on the topic's page, if the scenario is listed there. */
   readonly group?: string
+  /** Whether menus and searches omit the scenario. A link or a lecture still opens it. */
+  readonly isUnlisted?: boolean
   /** Extra search terms for the command palette, separated by spaces. */
   readonly keywords?: string
   /**
@@ -103,7 +105,7 @@ export interface Lab {
 
 /** The scenarios and pages of a lab. */
 export interface LabContents {
-  readonly scenarios: readonly Pick<BuiltInScenario, 'name' | 'group'>[]
+  readonly scenarios: readonly Pick<BuiltInScenario, 'name' | 'group' | 'isUnlisted'>[]
   /** The pages that are not runs. */
   readonly pages: readonly LabPageEntry[]
   /** The file in `public/scenarios` that is the template for a user's new scenario. */

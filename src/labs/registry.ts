@@ -12,9 +12,10 @@ const EXPERIMENTS_PAGE = {
 function listScenariosOfLab(lab: string): LabContents['scenarios'] {
   return COURSE_TOPICS.filter((topic) => topic.lab === lab).flatMap((topic) => {
     const groups = Object.entries({ ...topic.more, Challenges: topic.challenges ?? [] })
-    return listEntriesOfTopic(topic)
+    const listed = listEntriesOfTopic(topic)
       .filter((name) => isScenarioEntry(lab, name))
       .map((name) => ({ name, group: groups.find(([, names]) => names.includes(name))?.[0] }))
+    return [...listed, ...(topic.unlisted ?? []).map((name) => ({ name, isUnlisted: true }))]
   })
 }
 

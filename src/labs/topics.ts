@@ -25,7 +25,8 @@ export const isScenarioEntry = (lab: string, entry: string): boolean => entry.st
  */
 export function findCourseTopic(lab: string, entry = ''): CourseTopic | undefined {
   const topics = COURSE_TOPICS.filter((topic) => topic.lab === lab)
-  return topics.find((topic) => listEntriesOfTopic(topic).includes(entry)) ?? findById(topics, lab)
+  const hasEntry = (topic: CourseTopic) => listEntriesOfTopic(topic).includes(entry) || topic.unlisted?.includes(entry)
+  return topics.find(hasEntry) ?? findById(topics, lab)
 }
 
 /** Returns the topic of a run. A user's own scenario in the MapReduce lab teaches HDFS if it has no job. */

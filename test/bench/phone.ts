@@ -13,7 +13,7 @@ const CORE_LESSONS = [
   'quorum-put-k14',
   'mesos-two-frameworks',
   'mapreduce-word-count',
-  'mapreduce-hdfs-write',
+  'mapreduce-hdfs-blocks',
 ]
 const FIRST_VISITS = 5
 const LONG_FRAME_ms = 50

@@ -23,7 +23,7 @@ test('the home page links to every topic and lecture, and core topics have a thu
 /** Course pages and handouts describe these links of the home page. */
 const ONE_CLICK_PATHS = `
   lecture-1 lecture-2 practice quorum/quorum-challenge-stale
-  chord/chord-join-50 quorum/quorum-sliders mesos/mesos-two-frameworks mapreduce/mapreduce-word-count mapreduce/mapreduce-hdfs-write
+  chord/chord-join-50 quorum/quorum-sliders mesos/mesos-two-frameworks mapreduce/mapreduce-word-count mapreduce/mapreduce-hdfs-blocks
   chord/chord-fingers-80 quorum/quorum-stale-read mesos/mesos-drf-contended
   mapreduce/mapreduce-worker-crash mapreduce/mapreduce-hdfs-silent
   chord/exercise chord/hashing-exercise quorum/exercise mesos/exercise mapreduce/exercise mapreduce/hdfs-exercise`
@@ -72,7 +72,7 @@ test('a card opens HDFS by keyboard, and the picker then lists the HDFS scenario
   await expect(page.locator('main')).toHaveAttribute('data-lab', 'mapreduce')
   await page.locator('[data-scenario-picker]').focus()
   await page.keyboard.press('Enter')
-  await expect(page.locator('[data-entry]').first()).toHaveAttribute('data-entry', 'mapreduce-hdfs-write')
+  await expect(page.locator('[data-entry]').first()).toHaveAttribute('data-entry', 'mapreduce-hdfs-blocks')
   await expect(page.getByRole('menu').locator(':scope:focus-within')).toBeVisible()
   await page.keyboard.press('Home')
   // The menu moves the focus in a timer, after the key event.

@@ -1,6 +1,7 @@
 import { indexItemsBy } from '../../engine/text/collections.ts'
 import { COURSE_TOPICS } from '../../labs/catalog.ts'
 import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
+import { listOfferedScenarios } from '../../labs/offeredScenarios.ts'
 import { CORE_TOPICS, findCourseTopic, findExercisePage, formatTopicPath } from '../../labs/topics.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { stopPlayback } from '../../store/player/player.ts'
@@ -161,7 +162,7 @@ function createOpenCommands(lab: LabWithContents): AppCommand[] {
     const topic = findCourseTopic(lab.id, name)?.title ?? lab.title
     return title.startsWith(`${topic}:`) ? `Open ${title}` : `Open ${topic}: ${title}`
   }
-  const open = lab.scenarios.map(({ name, title, keywords = '', group = '' }) =>
+  const open = listOfferedScenarios(lab).map(({ name, title, keywords = '', group = '' }) =>
     defineCommand(name.startsWith(`${lab.id}-challenge-`) ? 'challenges' : 'scenarios', `open-${lab.id}-${name}`, {
       title: openTitle(name, title),
       keywords: `${group} ${keywords}`,

@@ -1,5 +1,6 @@
 import { DropdownMenu } from 'radix-ui'
 import { useStore } from 'zustand'
+import { listOfferedScenarios } from '../../labs/offeredScenarios.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { snapshotsInUndoHistory } from '../../store/session/undoHistory.ts'
 import menu from '../../ui/menus/ContextMenu.module.css'
@@ -28,7 +29,7 @@ export function RunChoiceMenuItems({ side, other, onChoose }: CompareRunMenuItem
     },
     ...(side.lab.id === other.lab.id ? [side] : [side, other]).map(({ lab }) => ({
       heading: `${lab.title} scenarios`,
-      runs: lab.scenarios.map(({ name, title }) => ({ title, path: () => `/${lab.id}/${name}` })),
+      runs: listOfferedScenarios(lab).map(({ name, title }) => ({ title, path: () => `/${lab.id}/${name}` })),
     })),
   ].filter(({ runs }) => runs.length > 0)
   return (

@@ -137,7 +137,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
   },
   {
     name: 'hdfs',
-    show: (page) => openKeyStep(page, '#/mapreduce/mapreduce-hdfs-write', 4),
+    show: (page) => openKeyStep(page, '#/mapreduce/mapreduce-hdfs-blocks', 4),
     callouts: [
       {
         target: inFigure('[data-node="namenode"]'),
@@ -149,7 +149,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
         target: inFigure('[data-block="blk_1 w1"]'),
         side: 'right',
         legend:
-          'The first replica of block 1 is on datanode w1. The writer runs on that machine, so this replica needs no network transfer.',
+          'The first replica of block 1 is on datanode w1. The client is outside the cluster, so any datanode could take this replica.',
       },
       {
         target: inFigure('[data-block="blk_1 w4"]'),

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { findScreenOfChapter, findSummaryOfChapter } from '../../../src/app/topic/captureSummary.ts'
 import { COURSE_TOPICS } from '../../../src/labs/catalog.ts'
+import { listOfferedScenarios } from '../../../src/labs/offeredScenarios.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import {
   CORE_TOPICS,
@@ -53,7 +54,9 @@ test('an example protocol belongs to the topic in its name, and any other protoc
 })
 
 test('the catalog lists each scenario file, page and problem type exactly once', () => {
-  const listed = COURSE_TOPICS.flatMap((topic) => listEntriesOfTopic(topic).map((name) => `${topic.lab}/${name}`))
+  const listed = COURSE_TOPICS.flatMap((topic) =>
+    [...listEntriesOfTopic(topic), ...(topic.unlisted ?? [])].map((name) => `${topic.lab}/${name}`),
+  )
   // Every topic page offers the lab's blank scenario and the comparison of two runs.
   const existing = labs.flatMap(({ id, pages, blankScenario }) =>
     [
@@ -64,6 +67,15 @@ test('the catalog lists each scenario file, page and problem type exactly once',
   expect(listed.toSorted()).toEqual(existing.toSorted())
   const problems = COURSE_TOPICS.flatMap(({ problems = [] }) => problems)
   expect(problems.toSorted()).toEqual(EXERCISE_TYPES.map(({ id }) => id).toSorted())
+})
+
+test('an unlisted scenario keeps its title and its topic, but is not offered', () => {
+  const [lab, name] = [labOf('mapreduce'), 'mapreduce-hdfs-write']
+  expect(lab.scenarios.find((scenario) => scenario.name === name).title).toBe('HDFS: the write pipeline')
+  expect(findCourseTopic('mapreduce', name).id).toBe('hdfs')
+  const offered = listOfferedScenarios(lab).map((scenario) => scenario.name)
+  expect(offered).toContain('mapreduce-hdfs-blocks')
+  expect(offered).not.toContain(name)
 })
 
 describe.each(COURSE_TOPICS)('the topic $id', (topic) => {

@@ -55,4 +55,4 @@ function Drawing({ frame }: { frame: Frame }) {
 }
 
 /** The first datanode has stored the first block and forwards it. */
-export const hdfsTopicThumbnail: TopicThumbnail = { scenario: 'mapreduce-hdfs-write', step: 16, Drawing }
+export const hdfsTopicThumbnail: TopicThumbnail = { scenario: 'mapreduce-hdfs-blocks', step: 16, Drawing }

@@ -1,6 +1,7 @@
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
 import { toLectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import type { LabPageEntry } from '../../../labs/lab.ts'
+import { listOfferedScenarios } from '../../../labs/offeredScenarios.ts'
 import { LABS } from '../../../labs/registry.ts'
 import { findCourseTopic, findExercisePage } from '../../../labs/topics.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
@@ -37,7 +38,7 @@ export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
       const id = `${lab.id}/${name}`
       return { id, title, topic, searchText: `${id} ${title} ${topic} ${keywords}`.toLowerCase(), load }
     }
-    const scenarios = lab.scenarios.map(({ name, title, keywords = '' }) =>
+    const scenarios = listOfferedScenarios(lab).map(({ name, title, keywords = '' }) =>
       createChoice(name, title, keywords, () => loadScenarioStop(name, title)),
     )
     const pages = lab.pages

@@ -38,7 +38,7 @@ const inLayer = (
 
 const TO_MAPREDUCE = { words: 'Run MapReduce', path: 'mapreduce/mapreduce-word-count' }
 const TO_MESOS = { words: 'Run Mesos', path: 'mesos/mesos-two-frameworks' }
-const TO_HDFS = { words: 'Run HDFS', path: 'mapreduce/mapreduce-hdfs-write' }
+const TO_HDFS = { words: 'Run HDFS', path: 'mapreduce/mapreduce-hdfs-blocks' }
 
 const YARN: ComponentDefinition = {
   id: 'yarn',
