@@ -1,8 +1,9 @@
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
+import { layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { estimateTextWidth, wrapText } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import { paintLine, paintText, type Tone } from '../../../scene/graphics/tones.ts'
+import { paintLine, paintShape, paintText, type Tone } from '../../../scene/graphics/tones.ts'
+import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { DAEMON_LABEL_HEIGHT, type DatanodeShape } from '../layout/diskBlocks.ts'
 import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
@@ -10,59 +11,49 @@ import { describeDatanodeFailure } from '../model/datanodeNotes.ts'
 import type { HdfsRacksScene } from '../scene.ts'
 import styles from './figure.module.css'
 import { HdfsBlockIcon, iconStyleOfDiskBlock } from './HdfsBlockIcon.tsx'
-import { HdfsCardTooltip } from './HdfsCardFrame.tsx'
-import { nodeCardAttributes } from './paint.ts'
+import { describeNodeCard } from './paint.ts'
 
-/** A title needs this width to name the datanode's role and its disk usage. */
-const WIDE_TITLE_WIDTH = 100
+/** In a narrower card, the disk usage is below the card. */
+const MIN_WIDTH_FOR_USAGE = 112
+const MIN_SIZE_FOR_TITLE = { width: 24, height: 14 } as const
+
+/** A datanode without the current block recedes into its rack. */
+const RECEDED_FRAME = { fillOpacity: 0.45, stroke: 'var(--line)' }
 
 /** A datanode with the blocks on its disk, above a few words about its part in the current event. */
 export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsRacksScene }) {
-  const { viewModel, name, x, y, width, height, title, disk, daemons, blockShapes, free } = mark
+  const { viewModel, name, x, y, width, height, density, disk, daemons, blockShapes, free } = mark
   const { shadedBlocks, toggles, roles } = drawing
   const { blocks, used } = viewModel
-  const isWide = title.width >= WIDE_TITLE_WIDTH
-  const fontSize = isWide && title.height > 30 ? 15 : 13
+  const box = { x, y, width, height }
   const percent = toggles.disks && viewModel.disk !== undefined && `${Math.round((100 * used) / viewModel.disk)}%`
   const isOff = toggles.outage && !viewModel.isUp
-  const titleWidth = isWide ? title.width - (percent ? (title.width > 170 ? 72 : 42) : 0) : width - 2
   const cause = isOff ? 'no power' : drawing.failedDisks.has(name) && 'disk failed'
   const names = [cause ? `${name}: ${cause}` : `${toggles.daemons ? 'Worker' : 'Datanode'} ${name}`, name]
-  const isCauseInTitle = firstTextThatFits(names, titleWidth, fontSize) === names[0]
+  const hasTitle = width >= MIN_SIZE_FOR_TITLE.width && height >= MIN_SIZE_FOR_TITLE.height
+  const usage = percent && width >= MIN_WIDTH_FOR_USAGE ? [`${percent} full`, percent] : undefined
+  const content = { title: hasTitle ? names : '', note: usage, density }
+  const isCauseInTitle = layOutCard(box, content).title.text === names[0]
   const silence = cause && viewModel.silent_s === 0 ? undefined : describeDatanodeFailure(viewModel)
   // If the cause does not fit into the title, the note below the card names it.
   const failure = cause && (!isCauseInTitle || isOff) ? (isCauseInTitle ? 'disk intact' : cause) : silence
   const hasShadedBlock = blocks.some(({ id }) => shadedBlocks.has(id))
+  const isInvolved = hasShadedBlock || shadedBlocks.size === 0
+  const card = describeNodeCard(drawing, name, { isOff })
+  // A card that is too small for its blocks is shaded in their place.
+  const frameWhileUp = hasShadedBlock && !blockShapes ? paintShape('key', 1.5) : undefined
+  const isReceded = !isInvolved && card.status === 'plain'
   return (
-    <g
-      {...nodeCardAttributes(drawing.viewModel, name)}
-      data-involved={hasShadedBlock || shadedBlocks.size === 0}
-      data-off={isOff || undefined}
-      data-disk-failed={drawing.failedDisks.has(name) || undefined}
-      data-shaded={hasShadedBlock && !blockShapes}
+    <FigureCard
+      {...card}
+      {...content}
+      box={box}
+      frame={isReceded ? RECEDED_FRAME : viewModel.isUp ? frameWhileUp : card.frame}
+      className={isReceded ? styles.receded : hasTitle && !cause ? card.className : ''}
+      noteStyle={paintText('key')}
+      tooltip={[name, cause, silence].filter(Boolean).join(', ')}
+      data-involved={isInvolved}
     >
-      <HdfsCardTooltip text={[name, cause, silence].filter(Boolean).join(', ')} />
-      <rect className={styles.frame} x={x} y={y} width={width} height={height} rx={Math.min(10, width / 8)} />
-      {title.height >= 14 && width >= 24 && (
-        <BoxText
-          box={title}
-          width={titleWidth}
-          className={styles.name}
-          anchor={isWide ? 'start' : 'middle'}
-          size={fontSize}
-          {...paintText('strong')}
-          text={firstTextThatFits(names, titleWidth, fontSize) ?? name}
-        />
-      )}
-      {isWide && percent && (
-        <BoxText
-          box={title}
-          anchor="end"
-          size={fontSize}
-          {...paintText('key')}
-          text={title.width > 170 ? `${percent} full` : percent}
-        />
-      )}
       {daemons && <HadoopDaemonBoxes {...daemons} tasks={viewModel.tasks} />}
       {free.map((box, i) => (
         <rect key={i} className={styles.free} {...box} rx={3} />
@@ -92,10 +83,10 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
         texts={
           failure
             ? [!isCauseInTitle && !isOff && cause && silence && `${cause}, ${silence}`, failure]
-            : [roles.get(name), !isWide && percent && `${percent} full`]
+            : [roles.get(name), !usage && percent && `${percent} full`]
         }
       />
-    </g>
+    </FigureCard>
   )
 }
 

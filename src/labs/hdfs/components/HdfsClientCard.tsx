@@ -4,6 +4,7 @@ import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
+import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import type { FileStripShape } from '../layout/clientFiles.ts'
@@ -12,9 +13,9 @@ import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
 import { colorOfBlock } from '../model/blockColor.ts'
 import { hasUsableReplica } from '../model/hdfsViewModel.ts'
 import { describeDataRead } from '../model/readResult.ts'
+import type { HdfsRacksScene } from '../scene.ts'
 import { HdfsBlockIcon, MIN_BLOCK_HEIGHT_FOR_DETAIL } from './HdfsBlockIcon.tsx'
-import { HdfsCardFrame, HdfsCardTooltip } from './HdfsCardFrame.tsx'
-import { nodeCardAttributes } from './paint.ts'
+import { describeNodeCard, SUBTITLE_STYLE } from './paint.ts'
 
 /** If a scenario uses smaller blocks than this, the card explains that they stand for 64 MB blocks. */
 const MIN_REALISTIC_BLOCK_BYTES = 2 ** 20
@@ -24,7 +25,7 @@ const MIN_BLOCK_WIDTH = 4
 const LABELED_BLOCK_WIDTH = 72
 
 /** Draws the client with its latest request, the files cut into blocks, and the data that a read returned. */
-export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
+export function HdfsClientCard({ drawing }: { drawing: HdfsRacksScene }) {
   const { layout, viewModel, client, clientHost, toggles } = drawing
   const { lastRequest, blockBytes } = viewModel
   const words = lastRequest?.words ?? 'has no request yet'
@@ -46,22 +47,17 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
     firstTextThatFits([failure, failure.replace(` of ${lastRequest?.file}`, ''), 'request failed'], footer.width, 13)
   const footnote = data || summary || reason || firstTextThatFits(hints, footer.width, 13) || ''
   return (
-    <g {...nodeCardAttributes(viewModel, MAPREDUCE_CLIENT, clientHost)}>
-      <HdfsCardTooltip text={[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')} />
-      <HdfsCardFrame
-        box={layout.client}
-        layout={layout}
-        title={clientHost === undefined ? 'Client' : `Client on ${clientHost}`}
-        subtitles={requestLines ? [] : [words, words.replace(` ${lastRequest?.file}`, '')]}
-      />
+    <FigureCard
+      {...describeNodeCard(drawing, MAPREDUCE_CLIENT, { host: clientHost })}
+      box={layout.client}
+      density={layout.density}
+      title={clientHost === undefined ? 'Client' : `Client on ${clientHost}`}
+      note={requestLines ? [] : [words, words.replace(` ${lastRequest?.file}`, '')]}
+      noteStyle={SUBTITLE_STYLE}
+      tooltip={[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')}
+    >
       {requestLines?.map((line, i) => (
-        <FigureText
-          key={i}
-          x={footer.x}
-          y={layout.client.y + layout.titleHeight + 6.5 + i * NOTE_LINE_HEIGHT}
-          size={13}
-          text={line}
-        />
+        <FigureText key={i} x={footer.x} y={client.body.y + 7.5 + i * NOTE_LINE_HEIGHT} size={13} text={line} />
       ))}
       {toggles.files && client.files.map((shape) => <FileBlocks key={shape.file.name} {...shape} drawing={drawing} />)}
       {footer.height > 0 && (
@@ -75,7 +71,7 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsFigureAtStep }) {
             : paintText(summary ? 'message' : failure ? 'failed' : 'muted'))}
         />
       )}
-    </g>
+    </FigureCard>
   )
 }
 

@@ -1,4 +1,3 @@
-import { range } from 'd3-array'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
   createCrossMarkSvgPath,
@@ -10,12 +9,13 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
+import { FigureArrow, type FigureArrowProps } from '../../../ui/marks/FigureArrow.tsx'
 import type { FigureTextProps } from '../../../ui/marks/FigureText.tsx'
 import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { LINE_CAPTION_FONT_SIZE, PACKET_POSITIONS } from '../layout/corridorMarks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
-import { routeAcrossGap } from '../layout/messageRoutes.ts'
-import { BLOCK_COLOR_COUNT, colorOfBlock } from '../model/blockColor.ts'
+import { type HopShape, routeAcrossGap } from '../layout/messageRoutes.ts'
+import { colorOfBlock } from '../model/blockColor.ts'
 import type { HdfsRacksScene } from '../scene.ts'
 import styles from './figure.module.css'
 import { paintLink } from './paint.ts'
@@ -54,6 +54,20 @@ export function HeartbeatTimeoutMark({ isMissed, ...label }: HeartbeatTimeoutMar
   return <LabeledBox shape={shape} {...paintText(isMissed ? 'inverse' : 'failed')} width={Infinity} {...label} />
 }
 
+/** A route is dotted until the data or the acknowledgment has traveled all of it. */
+function describeHopArrow({ route, status, ack }: HopShape, hasPackets: boolean): FigureArrowProps {
+  if (status === 'failed') return { path: route, tone: 'failed', line: 'dashed', head: 'none' }
+  if (ack === undefined)
+    return { path: route, tone: 'key', width: 3.5, line: status === 'done' || hasPackets ? 'solid' : 'dotted' }
+  const path = {
+    from: route.to,
+    control: route.control2 ?? route.control,
+    control2: route.control2 && route.control,
+    to: route.from,
+  }
+  return { path, tone: 'message', width: 3, line: ack === 'ahead' ? 'dotted' : 'solid' }
+}
+
 /** Draws the lines between the cards: thin lines for metadata, and arrows for the data of a block. */
 export function HdfsCorridor({ drawing }: { drawing: HdfsRacksScene }) {
   const { layout, viewModel, toggles, hops, links, answeredHops, shadedBlocks, isAnimating } = drawing
@@ -61,22 +75,6 @@ export function HdfsCorridor({ drawing }: { drawing: HdfsRacksScene }) {
   const pipelineColor = colorOfBlock(hops[0]?.transfer.block)
   return (
     <g className={styles.corridor} data-animating={isAnimating || undefined}>
-      {range(BLOCK_COLOR_COUNT).map((color) => (
-        <marker
-          key={color}
-          id={`head-block-${color}`}
-          data-block-color={color}
-          viewBox="0 0 10 10"
-          refX="7"
-          refY="5"
-          markerWidth={hasBoldLines ? 16 : 13}
-          markerHeight={19}
-          markerUnits="userSpaceOnUse"
-          orient="auto"
-        >
-          <path d="M0 0 10 5 0 10z" fill="var(--key)" />
-        </marker>
-      ))}
       {layout.hasNamenode && layout.hasClient && (
         <>
           <path {...paintLink()} d={curveToSvgPath(routeAcrossGap(layout))} />
@@ -95,19 +93,12 @@ export function HdfsCorridor({ drawing }: { drawing: HdfsRacksScene }) {
       {hops.map((hop, i) => {
         const { route, status, transfer, from, to } = hop
         const opacity = transfer.block === undefined || shadedBlocks.has(transfer.block) ? 1 : 0.35
-        // A message draws the line on which it travels.
-        const hasMessage = !toggles.packets && (status === 'moving' || answeredHops.includes(hop))
+        // An acknowledgment or a read request draws the line on which it travels.
+        const isCovered = !toggles.packets && status !== 'moving' && answeredHops.includes(hop)
         const crossAt = pointOnCurve(route, transfer.kind === 'read' || hop.ack ? 0.15 : 0.85)
         return (
-          <g
-            key={i}
-            data-hop={`${from} ${to}`}
-            data-block-color={colorOfBlock(transfer.block)}
-            data-status={status}
-            data-ack={hop.ack}
-            opacity={opacity}
-          >
-            {!hasMessage && <path className={styles.flow} d={curveToSvgPath(route)} />}
+          <g key={i} data-hop={`${from} ${to}`} data-block-color={colorOfBlock(transfer.block)} opacity={opacity}>
+            {!isCovered && <FigureArrow {...describeHopArrow(hop, toggles.packets)} />}
             {status === 'failed' && drawCross(crossAt, 6)}
             {toggles.packets &&
               PACKET_POSITIONS.map((t, k) => {

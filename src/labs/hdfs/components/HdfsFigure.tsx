@@ -1,9 +1,7 @@
 import { memo } from 'react'
-import { findByName } from '../../../engine/text/collections.ts'
+
 import { capitalize } from '../../../engine/text/plural.ts'
-import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { padRect } from '../../../scene/graphics/geometry.ts'
-import { paintLine } from '../../../scene/graphics/tones.ts'
+
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import { ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
 import { formatRackName } from '../model/placementReasons.ts'
@@ -19,13 +17,7 @@ import { RackParts } from './RackParts.tsx'
  * paths between them. Messages are drawn separately.
  */
 export const HdfsFigure = memo(function HdfsFigure({ scene }: { scene: HdfsRacksScene }) {
-  const { layout, datanodes, chosen, placement } = scene
-  const halo =
-    chosen === MAPREDUCE_CLIENT
-      ? layout.client
-      : chosen === NAMENODE
-        ? layout.namenode
-        : findByName(layout.cards, chosen)
+  const { layout, datanodes, placement } = scene
   return (
     <>
       <g data-key-object>
@@ -44,7 +36,6 @@ export const HdfsFigure = memo(function HdfsFigure({ scene }: { scene: HdfsRacks
           <DatanodeCard key={mark.name} mark={mark} drawing={scene} />
         ))}
         <HdfsCorridor drawing={scene} />
-        {halo && <rect {...paintLine('strong', 2)} pointerEvents="none" {...padRect(halo, 4)} rx={14} />}
       </g>
       {placement && <ReplicaPlacementBoard {...placement} drawing={scene} />}
     </>

@@ -4,14 +4,15 @@ import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape, paintText, type Tone } from '../../../scene/graphics/tones.ts'
+import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import type { FigureTextProps } from '../../../ui/marks/FigureText.tsx'
 import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import type { MetadataColumn, MetadataTableLayout } from '../layout/metadataTable.ts'
 import { colorOfBlock } from '../model/blockColor.ts'
 import { countLiveReplicas, type HdfsBlockViewModel } from '../model/hdfsViewModel.ts'
-import { HdfsCardFrame } from './HdfsCardFrame.tsx'
-import { nodeCardAttributes, PALE_BLOCK_PAINT } from './paint.ts'
+import type { HdfsRacksScene } from '../scene.ts'
+import { describeNodeCard, PALE_BLOCK_PAINT, SUBTITLE_STYLE } from './paint.ts'
 
 const HEADINGS: Readonly<Record<MetadataColumn, readonly string[]>> = {
   file: ['File'],
@@ -22,16 +23,22 @@ const HEADINGS: Readonly<Record<MetadataColumn, readonly string[]>> = {
 }
 
 /** Draws the namenode's metadata as a table. It has no block icons, because the namenode stores no file data. */
-export function NamenodeBox({ drawing }: { drawing: HdfsFigureAtStep }) {
+export function NamenodeBox({ drawing }: { drawing: HdfsRacksScene }) {
   const { layout, viewModel, toggles } = drawing
   const isOff =
     !viewModel.up.has(NAMENODE) && (toggles.outage || (toggles.diskFailure && !drawing.failedDisks.has(NAMENODE)))
   const subtitles = isOff ? ['no power, disk intact', 'no power'] : listSubtitles(drawing)
   return (
-    <g {...nodeCardAttributes(viewModel, NAMENODE)} data-off={isOff || undefined}>
-      <HdfsCardFrame box={layout.namenode} layout={layout} title="Namenode" subtitles={subtitles} />
+    <FigureCard
+      {...describeNodeCard(drawing, NAMENODE, { isOff })}
+      box={layout.namenode}
+      density={layout.density}
+      title="Namenode"
+      note={subtitles}
+      noteStyle={SUBTITLE_STYLE}
+    >
       {toggles.metadata && <MetadataTable drawing={drawing} />}
-    </g>
+    </FigureCard>
   )
 }
 

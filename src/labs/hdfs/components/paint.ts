@@ -1,19 +1,30 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
-import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
+import type { HdfsRacksScene } from '../scene.ts'
 import styles from './figure.module.css'
 
 /**
- * Returns the CSS classes and data attributes for the card of the client, the namenode or a datanode.
+ * Returns the props that the cards of the client, the namenode and the datanodes share.
  * @param host the machine on which the node runs, whose crash the card shows.
+ * @param isOff whether the machine has only lost power, so that its disk is intact.
  */
-export function nodeCardAttributes({ up, active }: HdfsViewModel, node: Address, host = node) {
+export function describeNodeCard(
+  { viewModel: { up, active }, chosen }: HdfsRacksScene,
+  node: Address,
+  { host = node, isOff = false } = {},
+) {
   return {
-    className: `${styles.card} ${up.has(host) ? '' : styles.down} ${active.has(node) ? styles.active : ''}`,
+    status: up.has(host) ? (active.has(node) ? 'active' : 'plain') : 'failed',
+    frame: isOff ? { fill: 'var(--page)' } : undefined,
+    className: up.has(host) || isOff ? '' : styles.crashed,
+    isSelected: node === chosen,
     'data-node': node,
     'data-standing': up.has(node) ? 'up' : 'down',
-  }
+  } as const
 }
+
+/** The note of the client or the namenode continues the title as a sentence. */
+export const SUBTITLE_STYLE = { anchor: 'start', tone: 'plain' } as const
 
 /** A thin line for control messages or power. */
 export const paintLink = (isBroken = false) =>

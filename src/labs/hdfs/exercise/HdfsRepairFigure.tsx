@@ -1,7 +1,8 @@
 import { findByName } from '../../../engine/text/collections.ts'
 import type { HdfsRepairPicture } from '../../../problems/figure.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
-import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
+import { paintText } from '../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { BlockIconStyle } from '../components/HdfsBlockIcon.tsx'
 import { layOutRackRow, RackOverview } from '../diagrams/RackOverview.tsx'
@@ -47,21 +48,20 @@ export function HdfsRepairFigure({
         />
       ))}
       {copy && (
-        <g fill="var(--key)" data-block-color={colorOfBlock(copy.block)}>
-          <path
-            d={`M${from} 46V32q0 -10 ${from < to ? 10 : -10} -10H${from < to ? to - 10 : to + 10}Q${to} 22 ${to} 32v5`}
-            {...paintLine('key', 2.5)}
-          />
-          <path d={`M${to} 46l-5 -10h10z`} />
-          <FigureText
-            x={(from + to) / 2}
-            y={9.5}
-            anchor="middle"
-            size={13}
-            {...paintText('key')}
-            text={`copy of ${copy.block}`}
-          />
-        </g>
+        <FigureArrow
+          path={{
+            corners: [
+              { x: from, y: 46 },
+              { x: from, y: 22 },
+              { x: to, y: 22 },
+              { x: to, y: 46 },
+            ],
+          }}
+          tone="key"
+          width={2.5}
+          label={{ x: (from + to) / 2, y: 9.5, ...paintText('key'), text: `copy of ${copy.block}` }}
+          data-block-color={colorOfBlock(copy.block)}
+        />
       )}
     </svg>
   )

@@ -49,15 +49,13 @@ export function layOutHdfsMessages(
     const label = message.kind === 'write' ? message.block : mapReduceMessageLabel(message)
     const isData = 'data' in message && message.data !== null
     const isAmongTopCards = from !== to && !cards.some(({ name }) => name === from || name === to)
+    const ownHops = hops.filter((hop) => hop.from === from && hop.to === to)
     function* candidates() {
       if (isAmongTopCards && [from, to].includes(MAPREDUCE_CLIENT))
         for (const dy of [0, 36, -36]) yield { curve: routeAcrossGap(layout, from === MAPREDUCE_CLIENT, dy), rest: 0.5 }
       if (isAmongTopCards && hops.length > 0)
         yield { curve: routeThroughCorridor(layout, from, to, ARC_HEIGHT_ABOVE_HOPS), rest: 0.5 }
-      if (isData)
-        yield* candidatePositionsAlongPaths(
-          hops.flatMap((hop) => (hop.from === from && hop.to === to ? hop.route : [])),
-        )
+      if (isData) yield* candidatePositionsAlongPaths(ownHops.map(({ route }) => route))
       for (const pull of [0, 0.4, 0.8])
         for (const height of ARC_HEIGHTS)
           yield* candidatePositionsAlongPaths([routeThroughCorridor(layout, from, to, height, pull)])
@@ -74,8 +72,8 @@ export function layOutHdfsMessages(
     if (isOtherRepair && !isData && hops.length > 0) return []
     const tone = isNewAck ? 'told' : isOtherRepair ? 'waiting' : look.tone
     const color = colorOfBlock(('block' in message && message.block) || undefined)
-    const variant = `${isData ? `fileData block${color}` : 'control'}${isOtherRepair && isData ? ' otherBlock' : ''}`
-    const content = { label, isData, small, variant }
+    const dataVariants = ['fileData', `block${color}`, isOtherRepair && 'otherBlock', ownHops.length > 0 && 'onHop']
+    const content = { label, isData, small, variant: isData ? dataVariants.filter(Boolean).join(' ') : 'control' }
     // On a narrow stage, the namenode’s replies share the corridor with the hops that they announce.
     return { record, look: { ...look, tone }, ...content, candidates, obstacles: isAmongTopCards ? onHops : [] }
   })

@@ -18,6 +18,8 @@ export interface FileStripShape {
 export interface ClientCardLayout {
   /** The lines that describe the latest request, if the card is too narrow to have them beside its title. */
   readonly requestLines: readonly string[] | undefined
+  /** The area below the title. */
+  readonly body: PixelRect
   readonly files: readonly FileStripShape[]
   /** The last line, for the data that a read returned. Its height is 0 if it does not fit. */
   readonly footer: PixelRect
@@ -73,6 +75,7 @@ export function layOutClientCard(
       : isNarrow
         ? []
         : undefined,
+    body,
     files,
     footer: { ...body, y: area.y + area.height, height: footerHeight },
   }

@@ -1,5 +1,6 @@
 import { greatest, max, range } from 'd3-array'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { CARD_DENSITIES, type CardDensity, layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { listFileStrips } from '../model/fileStrips.ts'
@@ -9,7 +10,7 @@ import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
 /** The positions of the elements on a datanode's card. */
 interface DatanodeCardLayout {
-  readonly title: PixelRect
+  readonly density: CardDensity
   readonly disk: PixelRect
   /** The two programs on a worker machine. The datanode's box surrounds the disk. */
   readonly daemons: { readonly tasktracker: PixelRect; readonly datanode: PixelRect } | undefined
@@ -17,17 +18,19 @@ interface DatanodeCardLayout {
 
 export const DAEMON_LABEL_HEIGHT = 21
 
+/** The title's line is high enough to keep the name clear of the first block. */
+const WIDE_DENSITY: CardDensity = { ...CARD_DENSITIES[1], lineHeight: 24 }
+/** On a phone, a datanode is barely wider than the label of a block. */
+const TIGHT_DENSITY: CardDensity = { ...CARD_DENSITIES[2], padding: 3, lineHeight: 18 }
+
 /** Positions the name above the disk, and the daemons between them if they are wanted and fit. */
 function layOutDatanodeCard(card: PixelRect, showsDaemons: boolean): DatanodeCardLayout {
-  const inset = card.width > 100 && card.height > 90 ? (card.width > 150 ? 10 : 6) : 3
-  const title = {
-    x: card.x + inset,
-    y: card.y,
-    width: card.width - 2 * inset,
-    height: Math.min(card.height, card.height > 100 ? 34 : card.height > 50 ? 22 : 18),
-  }
-  const body = { ...title, y: card.y + title.height, height: card.height - title.height - inset }
-  if (!showsDaemons || body.height < 3 * DAEMON_LABEL_HEIGHT) return { title, disk: body, daemons: undefined }
+  const density = card.width > 100 && card.height > 90 ? WIDE_DENSITY : TIGHT_DENSITY
+  const inset = density.padding
+  const { bodyBox } = layOutCard(card, { title: '', density })
+  // The blocks are as far from the bottom of the card as from its sides.
+  const body = { ...bodyBox, height: card.y + card.height - inset - bodyBox.y }
+  if (!showsDaemons || body.height < 3 * DAEMON_LABEL_HEIGHT) return { density, disk: body, daemons: undefined }
   const tasktracker = { ...body, height: DAEMON_LABEL_HEIGHT + (body.height > 100 ? 4 : -2) }
   const below = tasktracker.height + inset / 2
   const datanode = { ...body, y: body.y + below, height: body.height - below }
@@ -37,7 +40,7 @@ function layOutDatanodeCard(card: PixelRect, showsDaemons: boolean): DatanodeCar
     width: body.width - inset,
     height: datanode.height - DAEMON_LABEL_HEIGHT - inset / 2,
   }
-  return { title, disk, daemons: { tasktracker, datanode } }
+  return { density, disk, daemons: { tasktracker, datanode } }
 }
 
 /** A datanode's card with the blocks on its disk. */

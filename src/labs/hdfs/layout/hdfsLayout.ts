@@ -1,5 +1,6 @@
 import { sum } from 'd3-array'
 import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { CARD_DENSITIES, type CardDensity, layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { type FigureSpace, isNarrowBox, type Size, toFigurePoint } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { RackViewModel } from '../model/hdfsViewModel.ts'
@@ -23,9 +24,8 @@ export interface HdfsLayout {
   readonly hasNamenode: boolean
   /** If false, the client and its messages are not drawn, and the namenode is centered. */
   readonly hasClient: boolean
-  /** The padding and the title's height in the cards of the client and the namenode. */
-  readonly inset: number
-  readonly titleHeight: number
+  /** The density of the client's and the namenode's cards. It does not depend on the step, so their content stays put. */
+  readonly density: CardDensity
   /** The gap that messages and data cross. */
   readonly corridor: { readonly y: number; readonly height: number }
   readonly racks: readonly (PixelRect & { readonly name: string; readonly label: PixelRect })[]
@@ -38,6 +38,9 @@ export interface HdfsLayout {
 const MIN_WIDTH_FOR_GAP = 860
 const MAX_SINGLE_CARD_WIDTH = 600
 const SOLE_CLIENT_HEIGHT = 152
+const MAX_REGULAR_CARD_HEIGHT = 150
+/** A heading follows the title, so the title's line is higher than in other cards. */
+const SPACIOUS_DENSITY: CardDensity = { ...CARD_DENSITIES[0], lineHeight: 30 }
 export const TABLE_FOOTER_HEIGHT = 20
 export const NOTE_LINE_HEIGHT = 15
 
@@ -67,8 +70,7 @@ export function layOutHdfsFigure(
     hasNamenode,
     hasClient,
     namenode: hasBoth ? { ...head, x: x + client.width + gap, width: width - client.width - gap } : alone,
-    inset: isNarrow ? 7 : 16,
-    titleHeight: head.height > 190 && !isNarrow ? 46 : head.height > 150 && !isNarrow ? 38 : 26,
+    density: isNarrow || head.height <= MAX_REGULAR_CARD_HEIGHT ? CARD_DENSITIES[1] : SPACIOUS_DENSITY,
     corridor: { y: top - corridor, height: corridor },
     ...placeRacks({ x, y: top, width, height: y + height - top }, racks),
   }
@@ -119,7 +121,6 @@ function placeRacks(
   return { racks: boxes, hasBoldLines: noteLines === 1 && area.height > 160, cards }
 }
 
-/** Returns the area below the title in the card of the client or the namenode. */
-export function bodyOfHdfsCard({ x, y, width, height }: PixelRect, { inset, titleHeight }: HdfsLayout): PixelRect {
-  return { x: x + inset, y: y + titleHeight, width: width - 2 * inset, height: height - titleHeight - inset / 2 }
-}
+/** Returns the area below the title of a card. */
+export const bodyOfHdfsCard = (box: PixelRect, { density }: Pick<HdfsLayout, 'density'>): PixelRect =>
+  layOutCard(box, { title: '', density }).bodyBox

@@ -57,7 +57,15 @@ export function routeAcrossGap({ client, namenode }: HdfsLayout, isToNamenode = 
   return { from, control: interpolatePoints(from, to, 0.5), to }
 }
 
-/** @param isLow selects the hops that take the lowest arc. */
+/** Whether a hop turns back below the client's line to the first datanode. A high arc would merge with that line. */
+function turnsBackToClient(layout: HdfsLayout, hop: TransferHop, previous: TransferHop | undefined): boolean {
+  if (previous?.from !== MAPREDUCE_CLIENT) return false
+  const inbound = routeThroughCorridor(layout, previous.from, previous.to)
+  const outbound = routeThroughCorridor(layout, hop.from, hop.to)
+  return (inbound.to.x - inbound.from.x) * (outbound.to.x - outbound.from.x) < 0
+}
+
+/** @param isLow selects further hops that take the lowest arc. */
 export function layOutTransferHops(
   layout: HdfsLayout,
   transfers: readonly BlockTransfer[],
@@ -66,10 +74,9 @@ export function layOutTransferHops(
   return transfers.flatMap((transfer, i) =>
     transfer.hops
       .filter(({ from, to }) => from !== to)
-      .map((hop) => ({
-        ...hop,
-        transfer,
-        route: routeThroughCorridor(layout, hop.from, hop.to, ARC_HEIGHTS.at(isLow(hop) ? -1 : i)),
-      })),
+      .map((hop, k, hops) => {
+        const arcHeight = ARC_HEIGHTS.at(isLow(hop) || turnsBackToClient(layout, hop, hops[k - 1]) ? -1 : i)
+        return { ...hop, transfer, route: routeThroughCorridor(layout, hop.from, hop.to, arcHeight) }
+      }),
   )
 }

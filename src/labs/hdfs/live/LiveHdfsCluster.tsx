@@ -8,9 +8,10 @@ import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { paintLine, paintText, TONES } from '../../../scene/graphics/tones.ts'
+import { paintText } from '../../../scene/graphics/tones.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { type ElementSize, useMeasuredSize } from '../../../ui/hooks/useElementSize.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { LiveNodeButton, LiveNodeGroupContext } from '../../live/LiveNodes.tsx'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
@@ -131,7 +132,7 @@ function Cluster({ snapshot, result, children, size }: Props & { size: ElementSi
             )),
           )}
         {blocks.map((block, row) => (
-          <CopyArrow key={block.id} {...{ block, cards }} rowOf={(card) => slotOnDisk(card, blocks.length, row)} />
+          <LatestCopy key={block.id} {...{ block, cards }} rowOf={(card) => slotOnDisk(card, blocks.length, row)} />
         ))}
         {cards.map(({ name, box, silent_s, isMarkedDead }) => {
           const waited_s = Math.min(timeout, Math.floor(silent_s))
@@ -196,14 +197,14 @@ const FAILURE_LABELS: Partial<Record<LiveHdfsDatanode['status'], string>> = {
 
 type LiveBlock = LiveHdfsFigureState['blocks'][number]
 
-interface CopyArrowProps {
+interface LatestCopyProps {
   readonly block: LiveBlock
   readonly cards: readonly { name: string; box: PixelRect }[]
   rowOf(card: PixelRect): PixelRect
 }
 
-/** The block's latest copy. The arrow runs along the block's own row, so that no two arrows overlap. */
-function CopyArrow({ block: { copies, holders, lostOn }, cards, rowOf }: CopyArrowProps) {
+/** Draws the block's latest copy. Its arrow runs along the block's own row, so that no two arrows overlap. */
+function LatestCopy({ block: { copies, holders, lostOn }, cards, rowOf }: LatestCopyProps) {
   const copy = copies.at(-1)
   if (!copy) return null
   const [from = 0, to = 0] = [copy.from, copy.to].map((node) => cards.findIndex(({ name }) => name === node))
@@ -212,23 +213,17 @@ function CopyArrow({ block: { copies, holders, lostOn }, cards, rowOf }: CopyArr
     .slice(Math.min(from, to), Math.max(from, to) + 1)
     .filter(({ name }) => [copy.from, copy.to, ...holders, ...lostOn].includes(name))
     .map(({ box }) => rowOf(box))
-  const target = rows.at(from < to ? -1 : 0)
-  if (!target) return null
-  const { y } = rectCenter(target)
-  const tone = copy.isWasted ? 'failed' : 'strong'
-  const [tip, length] = from < to ? [target.x, -10] : [target.x + target.width, 10]
-  return (
-    <g>
-      <path
-        {...paintLine(tone, 3)}
-        d={pairs(rows, (left, right) => `M${left.x + left.width} ${y}H${right.x}`).join('')}
-      />
-      <polygon
-        fill={TONES[tone].line}
-        points={`${tip + length},${y - 7} ${tip + length},${y + 7} ${tip - length / 5},${y}`}
-      />
-    </g>
-  )
+  const ordered = from < to ? rows : rows.toReversed()
+  const edgeOf = (row: PixelRect, isRight: boolean) => ({ x: row.x + (isRight ? row.width : 0), y: rectCenter(row).y })
+  return pairs(ordered).map(([start, end], i) => (
+    <FigureArrow
+      key={i}
+      path={{ corners: [edgeOf(start, from < to), edgeOf(end, from > to)] }}
+      tone={copy.isWasted ? 'failed' : 'strong'}
+      width={3}
+      head={end === ordered.at(-1) ? 'solid' : 'none'}
+    />
+  ))
 }
 
 /** A wide slot also names the source of a new replica. */

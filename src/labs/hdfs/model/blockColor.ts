@@ -1,7 +1,7 @@
 import { shortenBlockId } from './hdfsViewModel.ts'
 
 /** `figure.module.css` defines this many colors. Further blocks repeat them, and differ by their labels. */
-export const BLOCK_COLOR_COUNT = 6
+const BLOCK_COLOR_COUNT = 6
 
 /** Returns the value for `data-block-color`. A block has the same color in every figure and sentence. */
 export const colorOfBlock = (id = ''): number =>

@@ -1,17 +1,19 @@
 import type { ReactNode } from 'react'
 import { LIVE_DATANODES, rackOfLiveDatanode } from '../../../page-models/hdfs/live/liveCluster.ts'
 import type { NamenodeTableRow, simulateStandby } from '../../../page-models/hdfs/standby.ts'
+import { CARD_DENSITIES, heightOfCard } from '../../../scene/graphics/cardLayout.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { createFigureSpace, toSvgTransform } from '../../../scene/graphics/figureSpace.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import type { Tone } from '../../../scene/graphics/tones.ts'
 import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
+import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
-import figure from '../components/figure.module.css'
-import { HdfsCardFrame } from '../components/HdfsCardFrame.tsx'
 import { LocationChip } from '../components/NamenodeBox.tsx'
+import { SUBTITLE_STYLE } from '../components/paint.ts'
 import { layOutRackRow, RackOverview } from '../diagrams/RackOverview.tsx'
 import { colorOfBlock } from '../model/blockColor.ts'
 import styles from './StandbyFigure.module.css'
@@ -37,8 +39,8 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
   const isNarrow = size.width < MIN_WIDTH_FOR_ONE_ROW
   const space = createFigureSpace(size, Math.max(1, Math.min(size.width / 1000, size.height / 520)))
   const [width, height] = [space.width, Math.min(space.height, 560)]
-  const [fontSize, inset, titleHeight] = width < 860 ? [13, 5, 22] : [15, 10, 34]
-  const layout = { inset, titleHeight }
+  const [fontSize, density] = width < 860 ? [13, CARD_DENSITIES[2]] : [15, CARD_DENSITIES[0]]
+  const [inset, titleHeight] = [Math.min(10, density.padding), heightOfCard(density, 0) - 2]
   const band = (top: number, bottom: number, share = 0.995) => ({
     x: ((1 - share) * width) / 2,
     y: top * height,
@@ -72,15 +74,17 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
   const racks = layOutRackRow(datanodes, floor, isNarrow ? 3 : 24)
   const ports = racks.flatMap(({ cards }) => cards).map(({ box }) => ({ ...rectCenter(box), y: box.y }))
   // The reports rise from the datanodes that are below the tables' right halves.
-  const [activeX, standbyX = 0] = [ports[isNarrow ? 2 : 1]?.x, ports.at(-1)?.x]
+  const [activeX = 0, standbyX = 0] = [ports[isNarrow ? 2 : 1]?.x, ports.at(-1)?.x]
   const replayX = isNarrow ? right.x + 0.25 * left.width : (log.x + log.width + right.x) / 2 - 7
   const newestTable = standby.length < active.length ? left : right
   const clientY = rectCenter(client).y
-  const drawLine = (d: string, isOn: boolean) => (
-    <g data-feed={isOn}>
-      <path className={styles.line} d={d} />
-    </g>
+  const drawFeed = (tone: Tone, isOn: boolean, ...corners: [x: number, y: number][]) => (
+    <FigureArrow
+      path={{ corners: corners.map(([x, y]) => ({ x, y })) }}
+      {...(isOn ? { tone } : { tone: 'muted', line: 'dashed', head: 'none', opacity: 0.6 })}
+    />
   )
+  const servingX = rectCenter(hasFailed ? right : left).x
 
   const drawNamenode = (card: PixelRect, title: string, rows: readonly NamenodeTableRow[], note: string) => {
     const isLost = hasFailed && card === left
@@ -95,13 +99,14 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
       />
     )
     return (
-      <g className={`${figure.card} ${isLost ? figure.down : figure.active}`} data-static>
-        <HdfsCardFrame
-          layout={layout}
-          box={card}
-          title={isNarrow ? title : `${title} namenode`}
-          subtitles={hasFailed ? [note] : []}
-        />
+      <FigureCard
+        box={card}
+        density={density}
+        status={isLost ? 'failed' : 'active'}
+        title={isNarrow ? title : `${title} namenode`}
+        note={hasFailed ? note : undefined}
+        noteStyle={SUBTITLE_STYLE}
+      >
         {isLost ? (
           <BoxText box={card} size={fontSize} {...paintText('failed')} text="Its table is lost." />
         ) : (
@@ -137,20 +142,17 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
             })}
           </>
         )}
-      </g>
+      </FigureCard>
     )
   }
 
   return (
     <svg {...size} role="group" aria-label={`Two namenodes. The client ${result}.`} data-key-object>
-      <marker id="head-edit" orient="auto" overflow="visible">
-        <path d="M1 0l-5 -2.5v5z" fill="var(--key)" />
-      </marker>
       <g transform={toSvgTransform(space)} fontSize={fontSize}>
         {!isNarrow && (
           <>
-            {drawLine(`M${width / 2} ${clientY}H${rectCenter(hasFailed ? right : left).x}V${middle.y - 3}`, true)}
-            <rect className={figure.frame} {...client} rx={12} />
+            {drawFeed('muted', true, [width / 2, clientY], [servingX, clientY], [servingX, middle.y - 1])}
+            <FigureCard box={client} title="" />
           </>
         )}
         <BoxText
@@ -162,8 +164,8 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
         />
         <RackOverview racks={racks} hasNames={!isNarrow} />
         <g className={styles.reports}>
-          {drawLine(`M${standbyX} ${busY}V${bottomOf(middle) + 3}`, hasReports)}
-          {drawLine(`M${activeX} ${busY}V${bottomOf(middle) + 3}`, !hasFailed)}
+          {drawFeed('message', hasReports, [standbyX, busY], [standbyX, bottomOf(middle) + 1])}
+          {drawFeed('message', !hasFailed, [activeX, busY], [activeX, bottomOf(middle) + 1])}
           <path d={ports.map(({ x, y }) => `M${x} ${y}V${busY}H${standbyX}`).join('')} {...paintLine('message', 1.5)} />
           <foreignObject
             x={standbyX - (switches ? 146 : 180)}
@@ -178,22 +180,16 @@ export function StandbyFigure({ model, result, size, switches, showsEditLog = tr
         </g>
         {showsEditLog && (
           <g className={styles.log}>
-            {drawLine(
-              isNarrow
-                ? `M${width - replayX} ${middle.y}V${bottomOf(log) + 3}`
-                : `M${left.x + left.width} ${logY}H${log.x - 3}`,
-              !hasFailed,
-            )}
-            {drawLine(
-              isNarrow
-                ? `M${replayX} ${bottomOf(log)}V${middle.y - 3}`
-                : `M${log.x + log.width} ${logY}H${right.x - 3}`,
-              hasLog,
-            )}
-            <HdfsCardFrame box={log} layout={layout} title="Edit log" subtitles={[]} />
+            {isNarrow
+              ? drawFeed('key', !hasFailed, [width - replayX, middle.y], [width - replayX, bottomOf(log) + 1])
+              : drawFeed('key', !hasFailed, [left.x + left.width, logY], [log.x - 1, logY])}
+            {isNarrow
+              ? drawFeed('key', hasLog, [replayX, bottomOf(log)], [replayX, middle.y - 1])
+              : drawFeed('key', hasLog, [log.x + log.width, logY], [right.x - 1, logY])}
+            <FigureCard box={log} density={density} title="Edit log" />
             <FigureText
-              x={log.x + (isNarrow ? 70 : inset)}
-              y={(isNarrow ? log.y + 26 : bodyOf(log).y) - 12.5}
+              x={log.x + (isNarrow ? 70 : density.padding)}
+              y={isNarrow ? log.y + 11 : bodyOf(log).y - 12.5}
               size={13}
               tone="muted"
               text="on 3 machines"
