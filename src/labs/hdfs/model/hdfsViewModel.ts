@@ -2,7 +2,7 @@ import { greatest, groups, sum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { maxOverItems, withoutItems } from '../../../engine/text/collections.ts'
+import { distinctItems, maxOverItems, withoutItems } from '../../../engine/text/collections.ts'
 import { isAwaitingBlockReports } from '../../../protocols/hdfs/namenode/blockReports.ts'
 import type {
   BlockId,
@@ -304,8 +304,9 @@ function filesOf({ namenode, workers }: MapReduceCluster, incoming: IncomingRepl
         file,
         index,
         bytes: undefined,
-        locations: workers.flatMap(({ name, state }) => {
-          if (state.blocks[id] !== undefined) return storedOn(name)
+        // The pipeline's order comes first, so that the list keeps its order when the file is closed.
+        locations: distinctItems([...(lease?.blocks[index]?.targets ?? []), ...disks.keys()]).flatMap((name) => {
+          if (disks.get(name)?.[id] !== undefined) return storedOn(name)
           return incoming.get(id)?.includes(name) ? comingTo(name) : []
         }),
       })),

@@ -12,7 +12,7 @@ const scenes = (await listSceneInputs(lesson, TOGGLES, AREAS.desktop)).map((inpu
 const indexOf = (label: string) => lesson.beats.findIndex((keyStep) => keyStep.label === label)
 
 // The checks of a key step cannot read the locations of an open file.
-test.each(['Placement', 'Second block', 'Third block'])(
+test.each(['Placement', 'Block 2', 'Block 3'])(
   'the key step "%s" names the datanodes that the namenode chose, and draws the reason for each',
   (label) => {
     const { hops, roles } = scenes[indexOf(label)]
@@ -28,8 +28,17 @@ test('every datanode stores a part of the file, and none stores all of it', () =
   expect(datanodes.map((datanode) => datanode.blocks.length).toSorted()).toEqual([1, 1, 1, 2, 2, 2])
 })
 
+test('the namenode lists the datanodes of a block in the same order before and after the file is closed', () => {
+  const listLocations = (label: string) =>
+    scenes[indexOf(label)].viewModel.blocks.at(-1).locations.map(({ datanode }) => datanode)
+  expect(['Block 3', 'File written'].map(listLocations)).toEqual([
+    ['w5', 'w2', 'w1'],
+    ['w5', 'w2', 'w1'],
+  ])
+})
+
 test('a hop that turns back passes below the line from the client', () => {
-  const [inbound, outbound] = scenes[indexOf('Third block')].hops.map(({ route }) => route)
+  const [inbound, outbound] = scenes[indexOf('Block 3')].hops.map(({ route }) => route)
   const gaps = Array.from({ length: 101 }, (_, i) =>
     distance(pointOnCurve(inbound, i / 100), pointOnCurve(outbound, 0.5)),
   )
