@@ -4,7 +4,7 @@ import { lengthOfArrowHead, shapeArrow } from '../../src/scene/graphics/arrowSha
 import { CARD_DENSITIES, heightOfCard, layOutCard } from '../../src/scene/graphics/cardLayout.ts'
 import { estimateTextWidth } from '../../src/scene/graphics/fitText.ts'
 import { distance, interpolatePoints, overlapArea, type Point } from '../../src/scene/graphics/geometry.ts'
-import { pointOnTravelPath } from '../../src/scene/graphics/travelPath.ts'
+import { pointOnTravelPath, travelPathToSvg } from '../../src/scene/graphics/travelPath.ts'
 
 const RUNS = { seed: 1, numRuns: 1000 }
 const between = (min: number, max: number) => fc.integer({ min, max })
@@ -36,6 +36,27 @@ describe('an arrow', () => {
       }),
       RUNS,
     )
+  })
+
+  test('has the same tip and start if its path is given as an SVG path', () => {
+    fc.assert(
+      fc.property(path, between(1, 6), (path, width) => {
+        const shape = shapeArrow(travelPathToSvg(path), width, 'solid')
+        const [line, { tip, length }] = [listPoints(shape.line), measureHead(shape.head)]
+        expect(distance(tip, pointOnTravelPath(path, 1))).toBeLessThan(0.1)
+        expect(line[0]).toEqual(pointOnTravelPath(path, 0))
+        expect(distance(line.at(-1), tip)).toBeLessThan(lengthOfArrowHead(width))
+        expect(length).toBeLessThan(lengthOfArrowHead(width) + 0.2)
+      }),
+      RUNS,
+    )
+  })
+
+  test('has a whole head on an SVG path whose last segments are shorter than the head', () => {
+    expect(shapeArrow('M0 0L94,0L97,1e-14L100,0', 2, 'solid')).toEqual({
+      line: 'M0 0Q45.3 0 90.6 0',
+      head: 'M89.6 -5.2L100 0L89.6 5.2z',
+    })
   })
 
   test('keeps its whole line and its whole head if its path passes the tip earlier', () => {

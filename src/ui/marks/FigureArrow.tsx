@@ -1,12 +1,11 @@
 import type { ComponentProps } from 'react'
-import { type ArrowHeadKind, shapeArrow } from '../../scene/graphics/arrowShape.ts'
+import { type ArrowHeadKind, type ArrowPath, shapeArrow } from '../../scene/graphics/arrowShape.ts'
 import { TONES, type Tone } from '../../scene/graphics/tones.ts'
-import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
 import { FigureText, type FigureTextProps } from './FigureText.tsx'
 
 export interface FigureArrowProps extends Omit<ComponentProps<'g'>, 'path' | 'width' | 'end'> {
-  /** A curve or a list of corners, which ends at the tip of the arrow. */
-  path: MessageTravelPath
+  /** A curve, a list of corners or an SVG path, which ends at the tip of the arrow. */
+  path: ArrowPath
   tone?: Tone
   /** Replaces the color of the tone, such as for a framework's identity. */
   color?: string | undefined
@@ -22,9 +21,21 @@ export interface FigureArrowProps extends Omit<ComponentProps<'g'>, 'path' | 'wi
 /** The lengths of the dashes and gaps, in line widths. */
 const DASH_PATTERNS = { solid: undefined, dashed: [3, 2.2], dotted: [0.05, 2.3] } as const
 
+const DEFAULT_WIDTH = 2
+
 /** The arrow of all figures. It draws its own head, so it has any color and width, also in exports and thumbnails. */
 export function FigureArrow(props: FigureArrowProps) {
-  const { path, tone = 'plain', color, width = 2, line = 'solid', head = 'solid', end, label, ...others } = props
+  const {
+    path,
+    tone = 'plain',
+    color,
+    width = DEFAULT_WIDTH,
+    line = 'solid',
+    head = 'solid',
+    end,
+    label,
+    ...others
+  } = props
   const { children, ...attributes } = others
   const shape = shapeArrow(path, width, head, end)
   const stroke = color ?? TONES[tone].line
@@ -54,4 +65,11 @@ export function FigureArrow(props: FigureArrowProps) {
       {children}
     </g>
   )
+}
+
+/** Gives a drawn `FigureArrow` another path without rendering it, for an animation. */
+export function redrawFigureArrow(arrow: SVGGElement, props: FigureArrowProps): void {
+  const { line, head = '' } = shapeArrow(props.path, props.width ?? DEFAULT_WIDTH, props.head ?? 'solid', props.end)
+  for (const [i, d] of (props.head === 'none' ? [line] : [line, head]).entries())
+    if (arrow.children[i]?.getAttribute('d') !== d) arrow.children[i]?.setAttribute('d', d)
 }
