@@ -23,7 +23,7 @@ async function recordAnimation(page, step) {
         const written = document.querySelector('main s ~ b')
         return {
           phase: document.documentElement.dataset.motion,
-          pointer: of('[data-pointer][data-tone="new"]', 'd'),
+          pointer: of('[data-pointer][data-tone="new"] > [data-arrow-line]', 'd'),
           message: of('[data-stage] [data-message]', 'transform'),
           keys: of('[data-sliding]', 'd') || undefined,
           sentence: document.querySelector('[data-testid="narration"]').textContent,

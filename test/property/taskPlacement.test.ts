@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { buildMachinesScene } from '../../src/labs/mapreduce/machines/machinesScene.ts'
+import { buildMachinesScene, formatReasonForPlacedTask } from '../../src/labs/mapreduce/machines/machinesScene.ts'
 import { buildJobViewModel } from '../../src/labs/mapreduce/model/jobViewModel.ts'
 import { explainPlacements, formatReasonForWorker } from '../../src/narration/mapreduce/placement/placementSentences.ts'
 import { listTaskPlacements } from '../../src/narration/mapreduce/placement/taskPlacements.ts'
@@ -114,6 +114,9 @@ test('every stated reason for a placement agrees with the facts of the scheduler
         expect([...scene.cards, ...scene.racks.flatMap(({ machines }) => machines)]).toHaveLength(
           workerConfigsOf(scenario.config).length,
         )
+        // The replicas may have moved since a task ended.
+        for (const task of scene.placements.filter(({ state, kind }) => state !== 'running' && kind === 'map'))
+          expect(formatReasonForPlacedTask(task)).toMatch(/\bhad\b/)
       }
   }
   fc.assert(fc.property(fc.oneof(survivableJobs, jobsWithUserActions), check), {

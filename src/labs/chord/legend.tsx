@@ -1,3 +1,4 @@
+import { FigureArrow } from '../../ui/marks/FigureArrow.tsx'
 import type { LegendEntry } from '../lab.ts'
 
 /** The legend entries for the Chord figure. */
@@ -5,23 +6,15 @@ export const chordLegend: readonly LegendEntry[] = [
   {
     drawing: (
       <>
-        <path d="M3 9H54" stroke="var(--ink)" strokeWidth="2" markerEnd="url(#head-successor)" />
-        <path
-          d="M3 23H58"
-          stroke="var(--ink-2)"
-          strokeWidth="2"
-          strokeDasharray="5 4"
-          markerEnd="url(#head-predecessor)"
-        />
+        <FigureArrow path="M3 9L56 9" tone="strong" />
+        <FigureArrow path="M3 23L56 23" line="dashed" head="open" />
       </>
     ),
     name: 'Arrows',
     meaning: 'A solid arrow points to a node’s successor, a dashed arrow to its predecessor.',
   },
   {
-    drawing: (
-      <path d="M4 26Q30 6 56 14" fill="none" stroke="var(--ink-2)" strokeWidth="1.75" markerEnd="url(#head-finger)" />
-    ),
+    drawing: <FigureArrow path="M4 26Q30 6 56 14" width={1.75} />,
     name: 'Lines across the ring',
     meaning:
       'Thin lines are the fingers of the node whose finger table is shown. Bold blue lines are the hops of a lookup.',

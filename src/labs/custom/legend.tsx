@@ -1,4 +1,4 @@
-import { paintLine } from '../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../ui/marks/FigureArrow.tsx'
 import type { LegendEntry } from '../lab.ts'
 import { CUSTOM_PARTITION_PAINT } from './components/CustomProtocolFigure.tsx'
 import {
@@ -29,7 +29,7 @@ export const customProtocolLegend: readonly LegendEntry[] = [
     meaning: 'The value before this step, and the value after it.',
   },
   {
-    drawing: <path {...paintLine('plain', 1.5)} d="M4 16H56" markerEnd="url(#head-route)" />,
+    drawing: <FigureArrow path="M4 16L56 16" width={1.5} />,
     name: 'Received message',
     meaning: 'This message has caused the step.',
   },

@@ -1,7 +1,7 @@
 import type { LegendEntry } from '../lab.ts'
 import { BlockedOnLine, WaitForGraphArrow } from './components/threadShapes.tsx'
 
-const arrow = (isDead: boolean) => <WaitForGraphArrow from="A" to="B" d="M6 26Q32 -6 58 26" isDead={isDead} />
+const arrow = (isDead: boolean) => <WaitForGraphArrow from="A" to="B" path="M6 26Q32 -6 58 26" isDead={isDead} />
 
 export const threadsLegend: readonly LegendEntry[] = [
   {

@@ -31,20 +31,12 @@ export const SharedSvgDefs = memo(function SharedSvgDefs() {
 })
 
 const ARROW_HEADS = {
-  successor: { color: 'ink' },
   pale: { color: 'line-2', size: 8 },
   message: { color: 'msg' },
   route: { color: 'ink-3', size: 9 },
   finger: { color: 'ink-2', size: 10 },
   waiting: { color: 'ink-3' },
-  predecessor: { color: 'ink-2', isOpen: true },
-  old: { color: 'ink-3', isOpen: true },
-  wrong: { color: 'fail' },
   recomputed: { color: 'join', size: 10 },
-  changed: { color: 'chg-line', size: 14 },
-  outdated: { color: 'chg-line', size: 9 },
-  stored: { color: 'key' },
-  jump: { color: 'key', size: 14 },
   new: { color: 'chg-line', isOpen: true },
 } as const
 

@@ -27,5 +27,5 @@ export const selectors = {
   solvedTask: '[data-solved="true"]',
   computedPage: '[data-projected][data-computed]',
   term: '[data-testid="narration"] [data-term]',
-  predecessorArrow: '[data-pointer][marker-end*="head-predecessor"]',
+  predecessorArrow: '[data-pointer^="predecessor"]:not([data-tone="old"]) > [data-arrow-line]',
 } as const

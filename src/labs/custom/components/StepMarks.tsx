@@ -1,5 +1,6 @@
 import { curveToSvgPath, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { paintLine, TONES } from '../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import type { CustomProtocolScene } from '../scene.ts'
 import { CrashCross, FieldValueText } from './cardParts.tsx'
@@ -21,7 +22,7 @@ export function StepMarks({ marks: { outlines, setLabel, arrivals }, colors }: C
             <CrashCross at={path.to} reach={6} />
           </g>
         ) : (
-          <path key={id} d={curveToSvgPath(path)} {...paintLine('plain', 1.5)} markerEnd="url(#head-route)" />
+          <FigureArrow key={id} path={path} width={1.5} />
         ),
       )}
       {arrivals.map(

@@ -2,20 +2,25 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
 import { DiagramBox } from '../../../ui/diagram/DiagramBox.tsx'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
-import type { DiagramPoint } from '../../mapreduce/diagrams/diagramParts.tsx'
-import { DiagramArrow } from '../../mapreduce/diagrams/diagramParts.tsx'
 import { DIAGRAM_WIDTH, ScaledDiagram } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { WorkerMachine } from './workerMachines.ts'
 import { listWorkerMachines } from './workerMachines.ts'
 
 // `busY` is the y coordinate of a horizontal line, from which a machine's arrows lead down to the workers.
-const NAMENODE_MACHINE = { x: 400, busY: 152, title: 'Namenode', daemon: 'namenode daemon', tone: 2 }
-const JOB_MACHINE = { x: 976, busY: 178, title: 'Job submission node', daemon: 'jobtracker', tone: 1 }
+const NAMENODE_MACHINE = { x: 400, busY: 152, title: 'Namenode', daemon: 'namenode daemon', tone: 'category2' } as const
+const JOB_MACHINE = {
+  x: 976,
+  busY: 178,
+  title: 'Job submission node',
+  daemon: 'jobtracker',
+  tone: 'category1',
+} as const
 const COORDINATOR_SIZE = { width: 400, height: 126 } as const
 const TOP = 206
 const TASKTRACKER = { y: TOP + 20, height: 108 } as const
@@ -52,9 +57,11 @@ export function HadoopClusterDiagram({ frame, hdfs, area }: HadoopClusterDiagram
             {machines.map((machine, i) => (
               <MachineBox key={machine.name} machine={machine} box={boxAt(i)} />
             ))}
-            {machines.map(({ name }, i) => (
-              <CoordinatorArrows key={name} box={boxAt(i)} />
-            ))}
+            {machines.flatMap(({ name }, i) =>
+              routeCoordinatorArrows(boxAt(i)).map((arrow) => (
+                <FigureArrow key={name + arrow.tone} {...arrow} width={4} />
+              )),
+            )}
           </>
         )
       }}
@@ -63,18 +70,17 @@ export function HadoopClusterDiagram({ frame, hdfs, area }: HadoopClusterDiagram
 }
 
 /** The arrows from the jobtracker to a machine's tasktracker, and from the namenode to its datanode. */
-function CoordinatorArrows({ box }: { box: PixelRect }) {
-  const drawArrow = ({ x, busY, tone }: typeof NAMENODE_MACHINE, downX: number, ...rest: DiagramPoint[]) => {
+function routeCoordinatorArrows(box: PixelRect) {
+  const route = ({ x, busY, tone }: typeof NAMENODE_MACHINE | typeof JOB_MACHINE, first: Point, ...rest: Point[]) => {
     const center = x + COORDINATOR_SIZE.width / 2
-    return <DiagramArrow points={[[center, 112], [center, busY], [downX, busY], ...rest]} tone={tone} width={4} />
+    const corners = [{ x: center, y: 112 }, { x: center, y: busY }, { x: first.x, y: busY }, first, ...rest]
+    return { tone, path: { corners } }
   }
-  const [side, middle, datanodeY] = [box.x - 13, rectCenter(box).x, DATANODE.y + DATANODE.height / 2]
-  return (
-    <>
-      {drawArrow(NAMENODE_MACHINE, side, [side, datanodeY], [box.x + 12, datanodeY])}
-      {drawArrow(JOB_MACHINE, middle, [middle, TASKTRACKER.y])}
-    </>
-  )
+  const y = DATANODE.y + DATANODE.height / 2
+  return [
+    route(NAMENODE_MACHINE, { x: box.x - 13, y }, { x: box.x + 12, y }),
+    route(JOB_MACHINE, { x: rectCenter(box).x, y: TASKTRACKER.y }),
+  ]
 }
 
 function MachineBox({

@@ -2,13 +2,13 @@ import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { nthEqualPartOfRange } from '../../../scene/graphics/evenDivision.ts'
 import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
-import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
+import { type PixelRect, type Point, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { DiagramBox } from '../../../ui/diagram/DiagramBox.tsx'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import type { TaskPlacementAndRetryStatus } from '../model/attempts.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
-import type { DiagramPoint } from './diagramParts.tsx'
-import { DiagramArrow, type DiagramArrowTone, DiagramReducerSwatch, positionInCenteredRow } from './diagramParts.tsx'
+import { DiagramReducerSwatch, positionInCenteredRow } from './diagramParts.tsx'
 import {
   findLatestExecutionStep,
   hasReadInputSplit,
@@ -31,8 +31,15 @@ const MASTER = { x: 815, y: 8, width: 220, height: 68 }
 const SCHEDULE_Y = 122
 const TOP = 180
 
-const leftOf = ({ x, y, height }: PixelRect): DiagramPoint => [x, y + height / 2]
-const rightOf = ({ x, y, width, height }: PixelRect): DiagramPoint => [x + width, y + height / 2]
+const ARROW_STYLES = {
+  planned: { tone: 'muted', width: 2.5, line: 'dashed', opacity: 0.6 },
+  done: { tone: 'plain', width: 5 },
+  current: { tone: 'message', width: 5 },
+} as const
+type ArrowStyle = (typeof ARROW_STYLES)[keyof typeof ARROW_STYLES]
+
+const leftOf = ({ x, y, height }: PixelRect): Point => ({ x, y: y + height / 2 })
+const rightOf = ({ x, y, width, height }: PixelRect): Point => ({ x: x + width, y: y + height / 2 })
 const centerOf = (column: Column) => COLUMNS[column].x + COLUMNS[column].width / 2
 
 /** Draws the six numbered steps of a job. A step gets its label when the run reaches it. */
@@ -42,8 +49,8 @@ export function ExecutionOverviewDiagram({ job, box }: { job: JobViewModel; box:
   const { maps, reduces, outputs } = job
   const latest = findLatestExecutionStep(job)
   const numberOf = (step: JobExecutionStep | undefined) => (step ? JOB_EXECUTION_STEPS.indexOf(step) + 1 : 0)
-  const toneOf = (step: JobExecutionStep, hasHappened: boolean): DiagramArrowTone =>
-    !hasHappened ? 'planned' : step === latest ? 'current' : 'done'
+  const styleOf = (step: JobExecutionStep, hasHappened: boolean): ArrowStyle =>
+    ARROW_STYLES[!hasHappened ? 'planned' : step === latest ? 'current' : 'done']
   const label = (step: JobExecutionStep, x: number, y: number, text: string = step) =>
     numberOf(step) <= numberOf(latest) && (
       <FigureText
@@ -67,26 +74,26 @@ export function ExecutionOverviewDiagram({ job, box }: { job: JobViewModel; box:
           const height = Math.min(size, 84)
           return { x: COLUMNS[column].x, y: center - height / 2, width: COLUMNS[column].width, height }
         }
-        const arrow = (from: Column, to: Column, row: number, tone: DiagramArrowTone) => (
-          <DiagramArrow points={[rightOf(boxAt(from, row)), leftOf(boxAt(to, row))]} tone={tone} />
+        const arrow = (from: Column, to: Column, row: number, style: ArrowStyle) => (
+          <FigureArrow path={{ corners: [rightOf(boxAt(from, row)), leftOf(boxAt(to, row))] }} {...style} />
         )
         const labelY = (column: Column) => rectCenter(boxAt(column, 0)).y - 32
         return (
           <>
             <DiagramBox box={USER_PROGRAM} radius={34} label="User program" />
             <DiagramBox box={MASTER} radius={34} look="strong" label="Master" />
-            <DiagramArrow
-              points={[rightOf(USER_PROGRAM), leftOf(MASTER)]}
-              tone={toneOf('submit', latest !== undefined)}
+            <FigureArrow
+              path={{ corners: [rightOf(USER_PROGRAM), leftOf(MASTER)] }}
+              {...styleOf('submit', latest !== undefined)}
             />
-            <SchedulingArrow column="map" bottom={bottom} tone={toneOf('schedule', numberOf(latest) > 1)} />
-            <SchedulingArrow column="reduce" bottom={bottom} tone={toneOf('schedule', hasReducers)} />
+            <ScheduledWorkers column="map" bottom={bottom} style={styleOf('schedule', numberOf(latest) > 1)} />
+            <ScheduledWorkers column="reduce" bottom={bottom} style={styleOf('schedule', hasReducers)} />
             {maps.map((map) => (
               <g key={map.index}>
                 <DiagramBox box={boxAt('split', map.index)} radius={4} look="data" label={`Split ${map.index}`} />
-                {arrow('split', 'map', map.index, toneOf('read', hasReadInputSplit(map)))}
+                {arrow('split', 'map', map.index, styleOf('read', hasReadInputSplit(map)))}
                 <WorkerBox box={boxAt('map', map.index)} task={map} />
-                {arrow('map', 'disk', map.index, toneOf('local write', map.partitions !== undefined))}
+                {arrow('map', 'disk', map.index, styleOf('local write', map.partitions !== undefined))}
                 <DiagramBox box={boxAt('disk', map.index)} radius={4} look={map.partitions ? 'plain' : 'planned'} />
                 {map.partitions?.map(({ records }, reducer) => {
                   const disk = boxAt('disk', map.index)
@@ -98,12 +105,16 @@ export function ExecutionOverviewDiagram({ job, box }: { job: JobViewModel; box:
                     reducer,
                   ).center
                   const tipY = positionInCenteredRow(rectCenter(boxAt('reduce', reducer)).y, map.index, maps.length, 13)
-                  const tone = toneOf('remote read', reduces[reducer]?.pieces[map.index] === 'here')
+                  const style = styleOf('remote read', reduces[reducer]?.pieces[map.index] === 'here')
                   return (
                     records > 0 && (
                       <g key={reducer}>
                         <DiagramReducerSwatch reducer={reducer} x={x} y={rectCenter(disk).y} />
-                        <DiagramArrow points={[rightOf(disk), [COLUMNS.reduce.x, tipY]]} tone={tone} width={3} />
+                        <FigureArrow
+                          path={{ corners: [rightOf(disk), { x: COLUMNS.reduce.x, y: tipY }] }}
+                          {...style}
+                          width={3}
+                        />
                       </g>
                     )
                   )
@@ -118,7 +129,7 @@ export function ExecutionOverviewDiagram({ job, box }: { job: JobViewModel; box:
                 <g key={index}>
                   <WorkerBox box={box} task={reduce} />
                   <DiagramReducerSwatch reducer={index} x={centerOf('reduce')} y={box.y - 8} />
-                  {arrow('reduce', 'output', index, toneOf('write', isStored))}
+                  {arrow('reduce', 'output', index, styleOf('write', isStored))}
                   <DiagramBox
                     box={boxAt('output', index)}
                     radius={4}
@@ -153,21 +164,23 @@ export function ExecutionOverviewDiagram({ job, box }: { job: JobViewModel; box:
 }
 
 /** The arrow from the master to the workers of one phase, with an outline around these workers. */
-function SchedulingArrow({ column, bottom, tone }: { column: Column; bottom: number; tone: DiagramArrowTone }) {
+function ScheduledWorkers({ column, bottom, style }: { column: Column; bottom: number; style: ArrowStyle }) {
   const { x, width } = COLUMNS[column]
   const outline = padRect({ x, y: TOP, width, height: bottom - TOP }, 10)
   const startX = MASTER.x + MASTER.width * (column === 'map' ? 0.35 : 0.65)
   return (
     <>
       <DiagramBox box={outline} look="group" radius={24} />
-      <DiagramArrow
-        tone={tone}
-        points={[
-          [startX, MASTER.y + MASTER.height],
-          [startX, SCHEDULE_Y],
-          [centerOf(column), SCHEDULE_Y],
-          [centerOf(column), outline.y],
-        ]}
+      <FigureArrow
+        {...style}
+        path={{
+          corners: [
+            { x: startX, y: MASTER.y + MASTER.height },
+            { x: startX, y: SCHEDULE_Y },
+            { x: centerOf(column), y: SCHEDULE_Y },
+            { x: centerOf(column), y: outline.y },
+          ],
+        }}
       />
     </>
   )

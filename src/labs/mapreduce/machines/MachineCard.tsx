@@ -1,14 +1,13 @@
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatReasonForWorker } from '../../../narration/mapreduce/placement/placementSentences.ts'
 import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { paintShape, TONES, type Tone } from '../../../scene/graphics/tones.ts'
+import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import { documentOutlinePath } from '../components/shapes.tsx'
 import type { MachineCard } from './machinesLayout.ts'
-import { formatPlacedTask, type MachinesScene } from './machinesScene.ts'
+import { formatPlacedTask, formatReasonForPlacedTask, type MachinesScene } from './machinesScene.ts'
 
 interface CardProps {
   card: MachineCard
@@ -16,7 +15,7 @@ interface CardProps {
 }
 
 /** Draws a worker's outline, name and status. */
-export function MachineFrame({ card: { machine, box, title }, scene }: CardProps) {
+export function MachineFrame({ card: { machine, box, density, nameBox }, scene }: CardProps) {
   const { name, rack, status, slots, tasks } = machine
   const isChosen =
     tasks.some(({ isCurrent }) => isCurrent) && scene.placements.filter(({ isCurrent }) => isCurrent).length === 1
@@ -35,34 +34,16 @@ export function MachineFrame({ card: { machine, box, title }, scene }: CardProps
   }[status]
   const tone = status === 'up' ? 'strong' : 'failed'
   const names = scene.hasRacks ? [`Worker ${name}, ${rack}`, `${name}, ${rack}`] : [`Worker ${name}`]
-  const noteWidth = scene.isNarrow ? 0 : estimateTextWidth(notes[0] ?? '', 13) + 6
-  const label =
-    names.find((text) => estimateTextWidth(text, 16) + noteWidth <= title.width) ??
-    (scene.hasRacks && !scene.isNarrow ? `${name}, ${rack}` : name)
   return (
-    <g data-node={name}>
-      <rect
-        {...box}
-        rx={12}
-        {...(status === 'crashed'
-          ? paintShape('failed', 2)
-          : isChosen
-            ? paintShape('strong', 2.5)
-            : paintShape('background', 1.5))}
-      />
-      <BoxText box={title} anchor="start" size={15} weight={650} tone={tone} text={label} />
-      {!scene.isNarrow && (
-        <FigureText
-          x={title.x + title.width}
-          y={rectCenter(title).y}
-          width={title.width - estimateTextWidth(label, 16) - 4}
-          anchor="end"
-          size={13}
-          tone={status === 'up' ? 'muted' : tone}
-          text={notes}
-        />
-      )}
-    </g>
+    <FigureCard
+      {...{ box, density }}
+      {...(nameBox ? { title: '' } : { title: [...names, name], note: notes })}
+      status={status === 'crashed' ? 'failed' : isChosen ? 'active' : 'background'}
+      noteStyle={{ tone: status === 'up' ? 'muted' : tone }}
+      data-node={name}
+    >
+      {nameBox && <BoxText box={nameBox} anchor="start" size={15} weight={650} tone={tone} text={name} />}
+    </FigureCard>
   )
 }
 
@@ -77,7 +58,10 @@ export function MachineContents({ card, scene }: CardProps) {
       {card.tasks.map(({ task, box }) => {
         const isPlanned = !task.hasArrived && !isCrashed
         const title = formatPlacedTask(task)
-        const reason = [formatReasonForWorker(task), isRemoteRead(task) ? 'remote' : task.read ? 'local' : 'least busy']
+        const reason = [
+          formatReasonForPlacedTask(task),
+          isRemoteRead(task) ? 'remote' : task.read ? 'local' : 'least busy',
+        ]
         const hasCard = scene.messages.some(({ id, small }) => id === task.assignment.id && !small)
         return (
           <g key={task.id} data-attempt={task.id}>

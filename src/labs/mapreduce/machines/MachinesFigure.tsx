@@ -2,12 +2,13 @@ import { memo } from 'react'
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
-import { rowOfRect } from '../../../scene/graphics/evenDivision.ts'
-import { paintLine, paintShape, type Tone } from '../../../scene/graphics/tones.ts'
-import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { CARD_DENSITIES } from '../../../scene/graphics/cardLayout.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import type { Tone } from '../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
+import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
-import { getArrowHeadUrl } from '../../../ui/stage/SharedSvgDefs.tsx'
 import { MachineContents, MachineFrame, TaskBox } from './MachineCard.tsx'
 import type { PlacedTask } from './machinesModel.ts'
 import type { MachinesScene } from './machinesScene.ts'
@@ -21,11 +22,11 @@ export const MachinesFigure = memo(function MachinesFigure({ scene }: { scene: M
       <rect data-key-object fill="none" width={space.width} height={caption.y} />
       <MasterQueue scene={scene} />
       {scene.arrivals.map(({ task, path }) => (
-        <path
+        <FigureArrow
           key={task.id}
-          {...paintLine(task.isCurrent ? 'message' : 'faint', task.isCurrent ? 2.5 : 1.5)}
-          d={travelPathToSvg(path)}
-          markerEnd={getArrowHeadUrl(task.isCurrent ? 'message' : 'pale')}
+          path={path}
+          tone={task.isCurrent ? 'message' : 'faint'}
+          width={task.isCurrent ? 2.5 : 1.5}
         />
       ))}
       {cards.map((card) => (
@@ -67,22 +68,18 @@ function describeQueuedTask(task: PlacedTask | undefined): { texts: string[]; to
 
 function MasterQueue({ scene: { master, queueBox, queueItems, queue, kind, isNarrow } }: { scene: MachinesScene }) {
   const noun = kind === 'map' ? 'map task' : 'reducer'
-  const title = { ...queueBox, x: master.x + (isNarrow ? 8 : 16), width: queueBox.x - master.x - (isNarrow ? 10 : 18) }
+  const drawSubtitle = (box: PixelRect) => <BoxText box={box} anchor="start" tone="muted" text={`Queue of ${noun}s`} />
   const countOf = (state: string) => queue.filter(({ latest }) => latest?.state === state).length
   const [running, done] = [countOf('running'), countOf('done')]
   const progress = `${queue.length - running - done} waiting, ${running} running, ${done} done`
   return (
-    <g data-node={MAPREDUCE_MASTER}>
-      <rect {...master} rx={14} {...paintShape('faint', 1.5)} />
-      <BoxText
-        box={isNarrow ? title : rowOfRect(title, 2, 0, 0)}
-        anchor="start"
-        size={isNarrow ? 15 : 17}
-        tone="strong"
-        weight={650}
-        text="Master"
-      />
-      {!isNarrow && <BoxText box={rowOfRect(title, 2, 0, 1)} anchor="start" tone="muted" text={`Queue of ${noun}s`} />}
+    <FigureCard
+      box={master}
+      title="Master"
+      bodies={isNarrow ? [] : [{ height: 18, draw: drawSubtitle }]}
+      density={isNarrow ? CARD_DENSITIES[1] : undefined}
+      data-node={MAPREDUCE_MASTER}
+    >
       {queueItems.length === 0 && (
         <BoxText box={queueBox} text={[`${count(queue.length, noun)}: ${progress}`, progress]} hasBoldPrefix />
       )}
@@ -91,7 +88,7 @@ function MasterQueue({ scene: { master, queueBox, queueItems, queue, kind, isNar
         const name = kind === 'map' ? [`Map task ${index}`, `Map ${index}`] : [`Reducer ${index}`]
         return <TaskBox key={index} {...{ box, name, tone }} detail={texts} isDashed={latest !== undefined} isHollow />
       })}
-    </g>
+    </FigureCard>
   )
 }
 
@@ -105,13 +102,13 @@ function ReadArrow({ read, scene }: { read: MachinesScene['reads'][number]; scen
   const label = isLocal ? 'local read' : task.read === 'sameRack' ? 'read in the rack' : 'remote read'
   const isLeft = end && card && end.x > card.slotArea.x + card.slotArea.width / 2
   return (
-    <g data-read={isLocal ? 'local' : 'remote'}>
-      <path
-        {...paintLine(isStressed ? 'key' : 'muted', isStressed ? 2 : 1.5)}
-        d={travelPathToSvg({ corners })}
-        strokeDasharray={isLocal ? undefined : '6 4'}
-        markerEnd={getArrowHeadUrl(isStressed ? 'stored' : 'route')}
-      />
+    <FigureArrow
+      path={{ corners }}
+      tone={isStressed ? 'key' : 'muted'}
+      width={isStressed ? 2 : 1.5}
+      line={isLocal ? 'solid' : 'dashed'}
+      data-read={isLocal ? 'local' : 'remote'}
+    >
       {hasLabel && end && (
         <FigureText
           x={end.x + (isLeft ? -11 : 11)}
@@ -124,6 +121,6 @@ function ReadArrow({ read, scene }: { read: MachinesScene['reads'][number]; scen
           text={[label, isLocal ? 'local' : 'remote']}
         />
       )}
-    </g>
+    </FigureArrow>
   )
 }

@@ -1,9 +1,9 @@
-import { explainRemoteRead, formatReasonForWorker } from '../../../narration/mapreduce/placement/placementSentences.ts'
+import { explainRemoteRead } from '../../../narration/mapreduce/placement/placementSentences.ts'
 import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import { DataTable, TableView } from '../../../ui/stage/TableView.tsx'
 import { formatTruncationNote, MAX_JOB_TABLE_ROWS } from '../components/JobTable.tsx'
 import type { PlacedTask } from './machinesModel.ts'
-import { formatPlacedTask } from './machinesScene.ts'
+import { formatPlacedTask, formatReasonForPlacedTask } from './machinesScene.ts'
 
 /** The table view of the Machines view. */
 export function PlacementTable({ placements }: { placements: readonly PlacedTask[] }) {
@@ -18,7 +18,7 @@ export function PlacementTable({ placements }: { placements: readonly PlacedTask
             formatPlacedTask(task),
             task.worker,
             task.state === 'running' && !task.hasArrived ? 'assigned' : task.state,
-            `${formatReasonForWorker(task)}${isRemoteRead(task) ? `: ${explainRemoteRead(task, true)}` : ''}`,
+            `${formatReasonForPlacedTask(task)}${isRemoteRead(task) ? `: ${explainRemoteRead(task, true)}` : ''}`,
           ],
         }))}
       />

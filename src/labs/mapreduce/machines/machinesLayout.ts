@@ -1,4 +1,5 @@
 import { sum } from 'd3-array'
+import { CARD_DENSITIES, type CardDensity, layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import {
   type BezierCurve,
@@ -14,7 +15,9 @@ import type { DiskFile, FileRead, Machine, PlacedTask } from './machinesModel.ts
 export interface MachineCard {
   readonly machine: Machine
   readonly box: PixelRect
-  readonly title: PixelRect
+  readonly density: CardDensity
+  /** In a row, the worker's name is here, beside its tasks. */
+  readonly nameBox?: PixelRect
   readonly slotArea: PixelRect
   readonly disk: PixelRect
   readonly tasks: readonly { readonly task: PlacedTask; readonly box: PixelRect }[]
@@ -89,15 +92,17 @@ export function arrangeMachinesInColumns(
     const column = columnOfRect(band, machines.length, gap, i)
     const width = Math.min(420, column.width)
     const box = { ...column, x: column.x + (column.width - width) / 2, width }
-    const inner = padRect(box, machines.length > 4 ? -7 : -11)
-    const title = { ...inner, height: 20 }
-    const slotArea = { ...inner, y: inner.y + 26, height: height < 200 ? 40 : 50 }
+    const { density, bodyBox: inner } = layOutCard(box, {
+      title: '',
+      density: CARD_DENSITIES[machines.length > 4 ? 1 : 0],
+    })
+    const slotArea = { ...inner, y: inner.y + 5, height: height < 200 ? 40 : 50 }
     const top = bottomOf(slotArea) + (height < 200 ? 22 : 38)
     const gutter = reads.some(({ task, source }) => task.worker === machine.name && source !== machine.name)
       ? GUTTER
       : 0
     const disk = { x: inner.x + gutter, y: top, width: inner.width - gutter, height: bottomOf(inner) - top }
-    return createCard(machine, { box, title, slotArea, disk }, placeFiles(machine.files, disk))
+    return createCard(machine, { box, density, slotArea, disk }, placeFiles(machine.files, disk))
   })
   if (cards.length < machines.length) return undefined
   return {
@@ -133,14 +138,14 @@ export function arrangeMachinesInRows(
   const cards = machines.flatMap((machine, i) => {
     const box = rowOfRect(rows, machines.length, GAP, i)
     const inner = padRect(box, -4)
-    const title = { ...inner, x: inner.x + 2, width: 30 }
-    const slotArea = { ...inner, x: rightOf(title) + 2, width: 0.38 * inner.width }
+    const nameBox = { ...inner, x: inner.x + 2, width: 30 }
+    const slotArea = { ...inner, x: rightOf(nameBox) + 2, width: 0.38 * inner.width }
     const disk = { ...inner, x: rightOf(slotArea) + 26, width: rightOf(inner) - rightOf(slotArea) - 26 }
     // An arrow leaves its file to the left, and must not pass another file.
     const files = machine.files.toSorted((a, b) => rank(b) - rank(a))
     return createCard(
       machine,
-      { box, title, slotArea, disk },
+      { box, density: CARD_DENSITIES[2], nameBox, slotArea, disk },
       placeFiles(files, disk, (file) => (isCurrent(file) ? 12 : 1)),
     )
   })

@@ -39,6 +39,18 @@ const MAX_SIZE_WITH_TEXT = { workers: 6, splits: 4 }
 export const formatPlacedTask = ({ id, purpose }: PlacedTask): string =>
   capitalize(`${purpose === 'first' ? '' : `${purpose}: `}${formatMapReduceTask(id)}`)
 
+/** A task that has ended gives its reason in the past tense, because replicas may have moved since. */
+export function formatReasonForPlacedTask(placed: PlacedTask): string {
+  const { state, read, worker, task } = placed
+  if (state === 'running' || read === undefined) return formatReasonForWorker(placed)
+  return {
+    local: `${worker} had split ${task}`,
+    newReplica: 'had a new replica',
+    sameRack: `rack had split ${task}`,
+    remote: `${worker} had no replica`,
+  }[read]
+}
+
 /** Returns the line below the workers. It is about the data that crosses the network. */
 function describeTraffic({ kind, queue, job }: MachinesModel, reads: readonly FileRead[]): string {
   const remote = reads.filter(({ task, source }) => source !== task.worker)

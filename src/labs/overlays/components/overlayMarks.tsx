@@ -1,6 +1,7 @@
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape, TONES } from '../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureText, SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import { svgDiamondPath } from '../layout/curves.ts'
 import type { IdDigitComparedWithKey } from '../layout/digitBoxes.ts'
@@ -23,7 +24,7 @@ export function OverlayHopArrows({ hops }: { hops: readonly OverlayHopArrowShape
   return (
     <>
       {hops.map(({ number, path }) => (
-        <path key={number} d={path} {...paintLine('plain', 1.6)} markerEnd="url(#head-finger)" data-hop={number} />
+        <FigureArrow key={number} path={path} width={1.6} data-hop={number} />
       ))}
       {hops.map(
         ({ number, at }) =>

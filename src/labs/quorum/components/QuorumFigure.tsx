@@ -1,8 +1,10 @@
 import { sort } from 'd3-array'
 import { memo, useRef } from 'react'
-import { formatSvgPoint, ORIGIN_POINT, padRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
-import { paintLine, paintShape, TONES, type Tone } from '../../../scene/graphics/tones.ts'
+import { formatSvgPoint, ORIGIN_POINT, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { paintLine, TONES, type Tone } from '../../../scene/graphics/tones.ts'
 import { useView } from '../../../store/view.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
+import { FigureCard, type FigureCardProps } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { useStateChangeAnimation } from '../../../ui/stage/useStateChangeAnimation.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
@@ -167,27 +169,26 @@ const ARROW_STYLES: Record<PastMessageArrowShape['tone'] | 'stored', ArrowStyle>
 
 function PastMessageArrow({ arrow, size }: { arrow: PastMessageArrowShape; size: number }) {
   const { name, messages, path, tone, crossAt, label, note, isNewValue, isFaded, isInWriteQuorum } = arrow
-  const head = `url(#head-${tone === 'response' ? 'message' : isInWriteQuorum ? 'stored' : 'waiting'})`
   const isMarked = useView((view) => messages?.some((id) => view.markedMessages.has(id)))
   const style = ARROW_STYLES[isInWriteQuorum ? 'stored' : tone]
   const { line } = TONES[style.line]
   // A translucent arrow would show the arrows below it.
-  const stroke = isFaded && !isMarked ? `color-mix(in srgb, ${line} 70%, var(--paper))` : line
+  const color = isFaded && !isMarked ? `color-mix(in srgb, ${line} 70%, var(--paper))` : line
+  const width = isMarked ? 3 : style.strokeWidth
+  const shaft = { color, width, strokeDasharray: crossAt && '6 5', head: crossAt ? 'none' : 'solid' } as const
   const isResult = tone === 'response' && arrow.isResult
   // The new value keeps the color that it has on the replica.
   const solid = isNewValue ? TONES.key.ink : line
   return (
     <g
-      strokeWidth={isMarked ? 3 : style.strokeWidth}
+      strokeWidth={width}
       strokeOpacity={tone === 'surplus' ? 0.4 : undefined}
       data-way={name}
       data-lost={tone === 'lost' || undefined}
       data-marked={isMarked || undefined}
     >
-      <g fill="none" stroke={stroke} strokeDasharray={crossAt && '6 5'}>
-        {arrow.untraveledPath && <path d={arrow.untraveledPath} opacity={0.3} />}
-        <path d={path} markerEnd={crossAt ? undefined : head} />
-      </g>
+      {arrow.untraveledPath && <FigureArrow {...shaft} path={arrow.untraveledPath} opacity={0.3} />}
+      <FigureArrow {...shaft} path={path} />
       {label && style.capsule && (
         <rect
           {...label.bounds}
@@ -211,28 +212,28 @@ function PastMessageArrow({ arrow, size }: { arrow: PastMessageArrowShape; size:
   )
 }
 
-const CARD_FRAMES = {
-  plain: paintShape('faint'),
-  failed: paintShape('faint'),
-  idle: { ...paintShape('faint'), strokeDasharray: '5 5' },
-  superseded: { ...paintShape('faint'), stroke: TONES.background.line },
-  down: paintShape('failed'),
+const CARD_FRAMES: Partial<Record<QuorumClientShape['tone'], FigureCardProps['frame']>> = {
+  idle: { strokeDasharray: '5 5' },
+  superseded: { stroke: TONES.background.line },
 }
 
+/** The name, the call and the status share a line, so `fitClientCard` places the texts. */
 function ClientCard({ card }: { card: QuorumClientShape }) {
   const { at, width, height, padding, fontSize, nameSize, status, statusWidth, tone, changed } = card
-  const bounds = rectCenteredAt(ORIGIN_POINT, width, height)
   const [left, right] = [padding - width / 2, width / 2 - padding]
   const lineY = card.hasTwoLines || card.detail ? Math.max(8.5, height / 5) : 0
   const hasFailed = tone === 'failed' || tone === 'down'
   const ink = tone === 'idle' || tone === 'superseded' ? 'muted' : 'strong'
   return (
-    <g
-      className={styles.node}
+    <FigureCard
+      box={rectCenteredAt(ORIGIN_POINT, width, height)}
+      title=""
+      status={tone === 'down' ? 'failed' : card.active ? 'active' : 'plain'}
+      frame={card.active ? undefined : { strokeWidth: 1.5, ...CARD_FRAMES[tone] }}
+      isSelected={card.selected}
+      tooltip={card.title}
       transform={`translate(${formatSvgPoint(at)})`}
       textAnchor="start"
-      // The outline of a hovered card, and of the current operation's card.
-      color={TONES[tone === 'down' ? 'failed' : 'strong'].line}
       data-node={card.name}
       data-arrangement={`${card.kind} ${card.centeredBelow ?? 'fixed'}`}
       data-active={card.active || undefined}
@@ -241,9 +242,6 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
       data-outcome={card.outcome}
       data-label={card.verdict}
     >
-      {card.title && <title>{card.title}</title>}
-      {card.selected && <rect {...padRect(bounds, 4)} rx={13} {...paintLine('strong', 2)} />}
-      <rect className={styles.frame} {...bounds} rx={height / 4.8} {...CARD_FRAMES[tone]} strokeWidth={1.5} />
       <FigureText x={left} y={-lineY} text={card.shortName} size={nameSize} tone={ink} weight={650} />
       <FigureText
         x={left + card.callOffset}
@@ -284,6 +282,6 @@ function ClientCard({ card }: { card: QuorumClientShape }) {
         anchor="end"
         data-value-is={changed ? 'new' : undefined}
       />
-    </g>
+    </FigureCard>
   )
 }

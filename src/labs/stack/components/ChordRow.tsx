@@ -1,7 +1,6 @@
 import { ringIdOfMachineOrWord } from '../../../protocols/stack/parts.ts'
 import { clamp, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import { paintLine } from '../../../scene/graphics/tones.ts'
-import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import { machineCellRect } from '../layout/stackLayout.ts'
 import type { StackScene } from '../scene.ts'
@@ -37,11 +36,11 @@ export function ChordNodeCell({ cell, machine: { name, isUp, ring, before }, pic
   )
 }
 
-const POINTER_PAINTS = {
-  route: paintLine('muted', 1.5),
-  wrong: { ...paintLine('failed', 2), strokeDasharray: '2 3' },
-  new: paintLine('changed', 3),
-}
+const POINTER_STYLES = {
+  route: { tone: 'muted', width: 1.5 },
+  wrong: { tone: 'failed', strokeDasharray: '2 3' },
+  new: { tone: 'changed', width: 3, head: 'open' },
+} as const
 
 /** Draws each live node's successor pointer. The last pointer passes above all other nodes to close the ring. */
 export function ChordSuccessorArrows({ picture: { machines }, plan }: StackScene) {
@@ -66,14 +65,13 @@ export function ChordSuccessorArrows({ picture: { machines }, plan }: StackScene
           ]
     const is = !next.isUp ? 'wrong' : ring.successor === before.ring.successor ? 'route' : 'new'
     return (
-      <path
+      <FigureArrow
         key={name}
-        {...POINTER_PAINTS[is]}
+        {...POINTER_STYLES[is]}
         pointerEvents="none"
         data-is={is}
         data-pointer={`successor ${ringIdOfMachineOrWord(name)} ${ring.successor}`}
-        markerEnd={`url(#head-${is})`}
-        d={travelPathToSvg({ corners: [{ x: start, y: a.cy }, ...detour, { x: end, y: b.cy }] })}
+        path={{ corners: [{ x: start, y: a.cy }, ...detour, { x: end, y: b.cy }] }}
       />
     )
   })

@@ -2,6 +2,7 @@ import { findByName } from '../../../engine/text/collections.ts'
 import { COMBINED_SYSTEMS_LAYERS, type CombinedSystemsLayer } from '../../../protocols/stack/layers.ts'
 import { type PixelRect, padRect, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { type CombinedSystemsLayout, machineCellRect } from '../layout/stackLayout.ts'
 import { nodeOfLayerOnMachine } from '../model/layerNodes.ts'
@@ -133,12 +134,11 @@ function BlockReadArrow(props: StackScene) {
   const [from, through, to] = [block, cell, task].map((rect) => rectCenter(rect).x)
   const [low, high] = [plan.rows.mesos.street, plan.rows.mapreduce.street + 4]
   return (
-    <path
-      {...paintLine('key', 3.5)}
-      strokeLinecap="round"
-      strokeLinejoin="round"
+    <FigureArrow
+      tone="key"
+      width={3.5}
       data-reading={currentTask.block}
-      d={`M${from} ${block.y}V${plan.rows.hdfs.y}C${from} ${low} ${through} ${low} ${through} ${cell.y + cell.height}V${cell.y}C${through} ${high} ${to} ${high + 4} ${to} ${high - 8}V${task.y + task.height + 3}m-5 6l5 -6l5 6`}
+      path={`M${from} ${block.y}L${from} ${plan.rows.hdfs.y}C${from} ${low} ${through} ${low} ${through} ${cell.y + cell.height}L${through} ${cell.y}C${through} ${high} ${to} ${high + 4} ${to} ${high - 8}L${to} ${task.y + task.height + 1}`}
     />
   )
 }

@@ -1,3 +1,4 @@
+import { ticks } from 'd3-array'
 import { formatThreadsOutcome } from '../../../narration/threads/outcomeText.ts'
 import type { ThreadsSnapshot } from '../../../protocols/threads/snapshot.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
@@ -39,8 +40,8 @@ export function DiningPhilosophers({ scene, table }: { scene: ThreadsScene; tabl
         const plate = pointAtDiningSeat(table, i, tableRadius - 26 * scale)
         const side = waitsAt === fork ? -1 : 1
         const gap = arcToSeats(PHILOSOPHER_RADIUS + 6, radius)
-        const [from, to] = [gap, 1 - gap].map((part) =>
-          formatSvgPoint(pointAtDiningSeat(table, i + side * part, radius)),
+        const corners = ticks(0, 1, 20).map((t) =>
+          pointAtDiningSeat(table, i + side * (gap + t * (1 - 2 * gap)), radius),
         )
         const [awaited] = survey.waitsFor(thread)
         const isDead = survey.blockedForever.includes(name)
@@ -74,12 +75,7 @@ export function DiningPhilosophers({ scene, table }: { scene: ThreadsScene; tabl
             </g>
             {awaited !== undefined && awaited !== name && (
               <>
-                <WaitForGraphArrow
-                  from={name}
-                  to={awaited}
-                  d={`M${from}A${radius} ${radius} 0 0 ${side > 0 ? 0 : 1} ${to}`}
-                  isDead={isDead}
-                />
+                <WaitForGraphArrow from={name} to={awaited} path={{ corners }} isDead={isDead} />
                 <ThreadsText
                   {...pointAtDiningSeat(table, i + side / 2, radius)}
                   tone={isDead ? 'failed' : 'plain'}

@@ -9,6 +9,7 @@ import {
   rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { type CenteredBox, curveBetweenShapes, curveOfWaitForGraphEdge } from '../layout/threadsLayout.ts'
 import { formatSharedObjectValue, type ThreadsViewModel } from '../model/threadsViewModel.ts'
@@ -56,7 +57,7 @@ function SharedMemoryFigure({ scene }: { scene: ThreadsScene }) {
                 key={other}
                 from={name}
                 to={other}
-                d={curveToSvgPath(curveOfWaitForGraphEdge(at(name), at(other), plan.area))}
+                path={curveOfWaitForGraphEdge(at(name), at(other), plan.area)}
                 isDead={isDead}
               />
             ))}
@@ -145,9 +146,8 @@ function AccessArrow({ thread, cell, used: { op, value = 0, answer } }: AccessAr
 function LabeledArrow({ way, text, position }: { way: BezierCurve; text: string; position: number }) {
   const box = rectCenteredAt(pointOnCurve(way, position), estimateTextWidth(text, 17) + 20, 24)
   return (
-    <>
-      <path {...paintLine('message', 3)} d={curveToSvgPath(way)} markerEnd="url(#head-message)" />
+    <FigureArrow path={way} tone="message" width={3}>
       <LabeledBox box={box} tone="message" font="code" weight={700} text={text} />
-    </>
+    </FigureArrow>
   )
 }

@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react'
 import type { ThreadStatus } from '../../../protocols/threads/snapshot.ts'
+import type { ArrowPath } from '../../../scene/graphics/arrowShape.ts'
 import { formatSvgPoint, ORIGIN_POINT, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { type FigureTextProps, SmallFigureText } from '../../../ui/marks/FigureText.tsx'
 import type { CenteredBox } from '../layout/threadsLayout.ts'
 import type { ThreadsScene } from '../scene.ts'
@@ -45,14 +47,19 @@ export const BlockedOnLine = ({ d, isDead }: { d: string; isDead: boolean }) => 
   <path {...paintWait(isDead)} strokeDasharray="2 4" d={d} />
 )
 
+interface WaitForGraphArrowProps {
+  from: string
+  to: string
+  path: ArrowPath
+  isDead: boolean
+}
+
 /** An edge of the wait-for graph. */
-export function WaitForGraphArrow({ from, to, d, isDead }: { from: string; to: string; d: string; isDead: boolean }) {
+export function WaitForGraphArrow({ from, to, path, isDead }: WaitForGraphArrowProps) {
   return (
-    <path
-      {...paintWait(isDead)}
-      strokeDasharray={isDead ? undefined : '6 4'}
-      d={d}
-      markerEnd={`url(#head-${isDead ? 'wrong' : 'waiting'})`}
+    <FigureArrow
+      path={path}
+      {...(isDead ? { tone: 'failed', width: 2.5 } : { tone: 'muted', width: 1.75, line: 'dashed' })}
       data-waits={`${from} for ${to}`}
     />
   )

@@ -1,12 +1,6 @@
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
-import {
-  curveToSvgPath,
-  formatSvgPoint,
-  ORIGIN_POINT,
-  pointBeforeEndOfLine,
-  rectCenter,
-} from '../../../../scene/graphics/geometry.ts'
+import { formatSvgPoint, ORIGIN_POINT, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import type { RingLayout } from '../../../../scene/graphics/ringGeometry.ts'
 import {
   clockwiseAngle,
@@ -17,8 +11,8 @@ import {
 } from '../../../../scene/graphics/ringGeometry.ts'
 import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
 import type { StepAnimationPhase } from '../../../../store/player/stepAnimation.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
-import { getArrowHeadUrl } from '../../../../ui/stage/SharedSvgDefs.tsx'
 import { CircleAtPoint } from '../../../dht/CircleAtPoint.tsx'
 import { KEY_RANGE_BAND_WIDTH } from '../../../dht/ring/ringSizes.ts'
 import type { RingCaption } from '../../layout/captionPlacement.ts'
@@ -93,27 +87,25 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
   )
 }
 
-/** Past hops are lighter than the message in flight. The shared arrowheads are too small for their bold lines. */
+/** Past hops are lighter than the message in flight. */
 export function RingRoute({ route }: Pick<ChordRingShapes, 'route'>) {
-  return route.map(({ name, curve, hop, isScallop, label }, i) => {
-    const { control, control2 = control, to } = curve
-    const width = hop === undefined || isScallop ? 1.75 : 3.5
-    const hasHead = !(isScallop && route[i + 1]?.isScallop)
-    const base = hasHead ? pointBeforeEndOfLine(control2, to, 5 + 2.2 * width) : to
-    const wing = (side: number) =>
-      formatSvgPoint({ x: base.x + side * (to.y - base.y), y: base.y - side * (to.x - base.x) })
-    return (
-      <g key={name} opacity={hop === undefined && !label ? 0.4 : 0.68} data-hop={name}>
-        <path {...paintLine('message', width)} strokeLinecap="round" d={curveToSvgPath({ ...curve, to: base })} />
-        {hasHead && <path fill={TONES.message.line} d={`M${wing(0.48)}L${formatSvgPoint(to)}L${wing(-0.48)}z`} />}
-      </g>
-    )
-  })
+  return route.map(({ name, curve, hop, isScallop, label }, i) => (
+    <FigureArrow
+      key={name}
+      path={curve}
+      tone="message"
+      width={hop === undefined || isScallop ? 1.75 : 3.5}
+      head={isScallop && route[i + 1]?.isScallop ? 'none' : 'solid'}
+      strokeLinecap="round"
+      opacity={hop === undefined && !label ? 0.4 : 0.68}
+      data-hop={name}
+    />
+  ))
 }
 
 const ROUTING_STYLES = {
-  finger: { tone: 'message', width: 3, head: 'message', dashes: undefined },
-  successor: { tone: 'muted', width: 1.75, head: 'finger', dashes: '5 5' },
+  finger: { tone: 'message', width: 3 },
+  successor: { tone: 'muted', width: 1.75, strokeDasharray: '5 5' },
 } as const
 
 export function ComparedLookupPaths({
@@ -125,11 +117,9 @@ export function ComparedLookupPaths({
 }) {
   return (
     <g strokeLinecap="round" pointerEvents="none">
-      {paths.map(({ name, side, routing, path }) => {
-        const { tone, width, head, dashes } = ROUTING_STYLES[routing]
-        const line = { ...paintLine(tone, width), strokeDasharray: dashes, markerEnd: getArrowHeadUrl(head) }
-        return <path key={name} {...line} d={path} data-path={name} data-side={side} />
-      })}
+      {paths.map(({ name, side, routing, path }) => (
+        <FigureArrow key={name} {...ROUTING_STYLES[routing]} path={path} data-path={name} data-side={side} />
+      ))}
       {paths.map(({ name, number, numberAt, routing, isNumberCovered }) => {
         const { tone } = ROUTING_STYLES[routing]
         return (

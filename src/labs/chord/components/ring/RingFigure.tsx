@@ -11,7 +11,6 @@ import { createDiamondSvgPath } from '../../../../scene/graphics/ringGeometry.ts
 import type { Tone } from '../../../../scene/graphics/tones.ts'
 import { paintLine, paintShape, TONES } from '../../../../scene/graphics/tones.ts'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
-import { getArrowHeadUrl } from '../../../../ui/stage/SharedSvgDefs.tsx'
 import { CircleAtPoint } from '../../../dht/CircleAtPoint.tsx'
 import type { SizedRingLayout } from '../../../dht/ring/ringSizes.ts'
 import { KEY_RANGE_BAND_WIDTH } from '../../../dht/ring/ringSizes.ts'
@@ -20,7 +19,6 @@ import type { FingerArrow } from '../../layout/fingerArrows.ts'
 import { keyDiamondRadius } from '../../layout/keyShapes.ts'
 import type { RingNodeShape } from '../../layout/nodeShapes.ts'
 import type { RingPointerArrow } from '../../layout/pointerArrows.ts'
-import { hasFingerRuler } from '../../layout/ringMeasurements.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { RingViewport } from '../../layout/ringViewport.ts'
 import type { FingerIndexRange } from '../../model/fingerRows.ts'
@@ -34,7 +32,7 @@ import {
   RingSector,
 } from './RingAnnotations.tsx'
 import styles from './RingFigure.module.css'
-import { AnimatedKeyTransfer, AnimatedRingPath, KEY_PAINT } from './ringAnimations.tsx'
+import { AnimatedKeyTransfer, AnimatedRingPath, KEY_PAINT, RingArrow } from './ringAnimations.tsx'
 
 interface RingFigureProps {
   marks: ChordRingShapes
@@ -82,12 +80,7 @@ export const RingFigure = memo(function RingFigure({
       {beneath}
       {measurements && <RingMeasurementArcs measurements={measurements} layout={layout} />}
       {fingers.map((finger) => (
-        <Finger
-          key={`${finger.from} ${finger.to} ${finger.label}`}
-          finger={finger}
-          isJump={hasFingerRuler(measurements)}
-          onPoint={onPointAtFingers}
-        />
+        <Finger key={`${finger.from} ${finger.to} ${finger.label}`} finger={finger} onPoint={onPointAtFingers} />
       ))}
       {pointers.map((pointer) => (
         <Pointer key={pointer.name} {...pointer} />
@@ -178,23 +171,21 @@ function Keys({ keys }: Pick<ChordRingShapes, 'keys'>) {
   )
 }
 
-/** The line and the arrowhead of a pointer or a finger. */
+/** The looks of a pointer or a finger. */
 const ARROW_STYLES = {
-  plain: { line: paintLine('muted', 1.75), head: 'finger' },
-  new: { line: paintLine('changed', 2.5), head: 'changed' },
-  wrong: { line: paintLine('failed', 2.5), head: 'wrong' },
-  test: { line: paintLine('message', 2.5), head: 'message' },
-  selected: { line: paintLine('strong', 2.5), head: 'successor' },
-  old: { line: { ...paintLine('muted', 1.5), strokeDasharray: '2 4', opacity: 0.6 }, head: 'old' },
-  background: { line: paintLine('muted', 1.5), head: 'route' },
-  faint: {
-    line: { ...paintLine('muted', 1.25), stroke: 'color-mix(in oklab, var(--ink-3) 30%, var(--line-2))' },
-    head: 'pale',
-  },
+  plain: { tone: 'muted', width: 1.75 },
+  new: { tone: 'changed', width: 2.5 },
+  wrong: { tone: 'failed', width: 2.5 },
+  test: { tone: 'message', width: 2.5 },
+  selected: { tone: 'strong', width: 2.5 },
+  old: { tone: 'muted', width: 1.5, head: 'open', strokeDasharray: '2 4', opacity: 0.6 },
+  background: { tone: 'muted', width: 1.5 },
+  faint: { color: 'color-mix(in oklab, var(--ink-3) 30%, var(--line-2))', width: 1.25 },
 } as const
 
+const PREDECESSOR_STYLE = { head: 'open', strokeDasharray: '5 4' } as const
+
 function Pointer({ kind, tone, from, to, path, swing }: RingPointerArrow) {
-  const { line, head } = ARROW_STYLES[tone]
   const isPredecessor = kind === 'predecessor'
   return (
     <g strokeLinejoin="round">
@@ -208,12 +199,12 @@ function Pointer({ kind, tone, from, to, path, swing }: RingPointerArrow) {
           strokeLinecap="round"
         />
       )}
-      <AnimatedRingPath
-        d={path}
+      <RingArrow
+        path={path}
         draw={swing}
-        strokeDasharray={isPredecessor ? '5 4' : undefined}
-        {...(tone === 'plain' && !isPredecessor ? paintLine('strong', 1.75) : line)}
-        markerEnd={getArrowHeadUrl(tone === 'plain' ? kind : tone === 'new' && isPredecessor ? 'new' : head)}
+        {...(isPredecessor && PREDECESSOR_STYLE)}
+        {...ARROW_STYLES[tone]}
+        {...(tone === 'plain' && !isPredecessor && { tone: 'strong' })}
         data-pointer={`${kind} ${from} ${to}`}
         data-tone={tone}
       />
@@ -223,20 +214,17 @@ function Pointer({ kind, tone, from, to, path, swing }: RingPointerArrow) {
 
 interface FingerProps {
   finger: FingerArrow
-  isJump: boolean
   onPoint: RingFigureProps['onPointAtFingers']
 }
 
-function Finger({ finger: { from, to, range, curve, tone }, isJump, onPoint }: FingerProps) {
-  const { line, head } = ARROW_STYLES[tone]
+function Finger({ finger: { from, to, range, curve, tone }, onPoint }: FingerProps) {
   const d = curveToSvgPath(curve)
   return (
     <g>
-      <AnimatedRingPath
-        {...line}
-        d={d}
-        draw={tone === 'new' ? (t) => curveToSvgPath(curveSection(curve, 0, t)) : undefined}
-        markerEnd={getArrowHeadUrl(isJump && tone === 'new' ? 'jump' : head)}
+      <RingArrow
+        {...ARROW_STYLES[tone]}
+        path={d}
+        draw={tone === 'new' ? (t) => curveSection(curve, 0, t) : undefined}
         data-finger={`${from} ${to}`}
         data-tone={tone}
       />

@@ -1,10 +1,12 @@
-import { type SVGProps, useRef } from 'react'
+import { memo, type SVGProps, useRef } from 'react'
+import type { ArrowPath } from '../../../../scene/graphics/arrowShape.ts'
 import { clamp, easeInOut } from '../../../../scene/graphics/geometry.ts'
 import type { RingLayout } from '../../../../scene/graphics/ringGeometry.ts'
 import { createDiamondSvgPath, ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
 import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
 import type { StepAnimationPhase } from '../../../../store/player/stepAnimation.ts'
 import { useStepAnimation } from '../../../../ui/hooks/useStepAnimation.ts'
+import { FigureArrow, type FigureArrowProps, redrawFigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { useStateChangeAnimation } from '../../../../ui/stage/useStateChangeAnimation.ts'
 import { interpolateOnRing, type RingKeyTransfer } from '../../layout/changeAnimation.ts'
 
@@ -25,6 +27,24 @@ export function AnimatedRingPath({ draw, phase = 'changing', ...path }: Animated
     if (d !== undefined && element.current?.getAttribute('d') !== d) element.current?.setAttribute('d', d)
   })
   return <path ref={element} {...path} />
+}
+
+type DrawArrow = (t: number) => ArrowPath
+
+/** An arrow that follows `draw`, if it has one, into its final path while the node's state changes. */
+export const RingArrow = memo(function RingArrow({
+  draw,
+  ...arrow
+}: FigureArrowProps & { draw?: DrawArrow | undefined }) {
+  return draw ? <MovingArrow {...arrow} draw={draw} /> : <FigureArrow {...arrow} />
+})
+
+function MovingArrow({ draw, ...arrow }: FigureArrowProps & { draw: DrawArrow }) {
+  const element = useRef<SVGGElement>(null)
+  useStateChangeAnimation((t) => {
+    if (element.current) redrawFigureArrow(element.current, t < 1 ? { ...arrow, path: draw(t) } : arrow)
+  })
+  return <FigureArrow ref={element} {...arrow} />
 }
 
 export const KEY_PAINT = { ...paintLine('inverse', 1.4), fill: TONES.key.line }

@@ -11,6 +11,7 @@ import {
   type Point,
 } from '../../../../scene/graphics/geometry.ts'
 import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { spreadAroundCircle } from '../../../dht/ring/spreadCloseRingNodes.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { LiveLegend } from '../../../live/LiveControls.tsx'
@@ -101,12 +102,7 @@ function Ring({ snapshot: { nodes, figure, trips }, incidentLabel }: Props) {
         <circle className={styles.ring} cx={ring.center.x} cy={ring.center.y} r={ring.radius} />
         <path className={styles.hops} d={hops.map(curveToSvgPath).join('')} />
         {figure.outdated.map(([from, to]) => (
-          <path
-            key={from}
-            className={styles.outdated}
-            d={curveToSvgPath(ring.pointer(from, to))}
-            markerEnd="url(#head-outdated)"
-          />
+          <FigureArrow key={from} path={ring.pointer(from, to)} tone="changed" width={1.75} />
         ))}
       </svg>
       <LiveTrips trips={trips} curveOf={({ from, to }) => ring.hop(Number(from), Number(to))} />

@@ -11,6 +11,7 @@ import {
   rectCenteredAt,
 } from '../../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape } from '../../../../scene/graphics/tones.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText, SmallFigureText } from '../../../../ui/marks/FigureText.tsx'
 import { OVERLAY_PAINTS } from '../../components/overlayMarks.tsx'
 import { layOutCanDiagram } from './layout/canDiagram.ts'
@@ -88,19 +89,19 @@ export function DhtDiagram({
 function HopArrow({ arrow: { leg, curves }, step }: { arrow: DhtDiagramArrow; step: number }) {
   const d = curves.map(curveToSvgPath).join('')
   const length = sum(curves, (curve) => 2 * distance(curve.from, pointOnCurve(curve, 0.5)))
-  const head = (name: string) => (length > 24 && !leg.isUnanswered ? `url(#head-${name})` : undefined)
-  if (leg.step > step)
-    return leg.isUnanswered ? null : <path d={d} {...paintLine('faint', 1.25)} markerEnd={head('pale')} />
+  const head = length > 24 && !leg.isUnanswered ? 'solid' : 'none'
+  if (leg.step > step) return leg.isUnanswered ? null : <FigureArrow path={d} head={head} tone="faint" width={1.25} />
   if (leg.step < step)
     return leg.isUnanswered ? (
       <path d={d} {...paintLine('failed')} strokeDasharray="3 3" />
     ) : (
-      <path d={d} {...paintLine('muted', 1.75)} markerEnd={head('route')} />
+      <FigureArrow path={d} head={head} tone="muted" width={1.75} />
     )
+  const tone = leg.isUnanswered ? 'failed' : 'message'
   const behind = curveToSvgPath(curveSection(curves[0] as BezierCurve, 0, curves.length > 1 ? 1 : 0.45))
   return (
-    <g {...paintLine(leg.isUnanswered ? 'failed' : 'message', 2.25)} strokeLinecap="round" data-to={leg.to}>
-      <path d={d} strokeDasharray="1 5" markerEnd={head('message')} />
+    <g {...paintLine(tone, 2.25)} strokeLinecap="round" data-to={leg.to}>
+      <FigureArrow path={d} head={head} tone={tone} width={2.25} line="dotted" />
       <path d={behind} pathLength={1} strokeDasharray="1 2" data-travels="tail" />
       {/* A dash of length zero renders as a dot, which can be animated along the path. */}
       <path

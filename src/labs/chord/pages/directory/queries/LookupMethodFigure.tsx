@@ -1,14 +1,9 @@
 import { useMemo } from 'react'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
-import {
-  type BezierCurve,
-  createCrossMarkSvgPath,
-  curveToSvgPath,
-  distance,
-  type Point,
-} from '../../../../../scene/graphics/geometry.ts'
+import { createCrossMarkSvgPath, curveToSvgPath, distance, type Point } from '../../../../../scene/graphics/geometry.ts'
 import { createDiamondSvgPath } from '../../../../../scene/graphics/ringGeometry.ts'
 import { useMeasuredSize } from '../../../../../ui/hooks/useElementSize.ts'
+import { FigureArrow } from '../../../../../ui/marks/FigureArrow.tsx'
 import { CircleAtPoint } from '../../../../dht/CircleAtPoint.tsx'
 import { CENTRAL_DIRECTORY_BOX_SIZE, layOutLookupMethodFigure } from './designLayout.ts'
 import { formatQueryPercentage } from './designSteps.ts'
@@ -41,9 +36,15 @@ export function LookupMethodFigure({ measured, label, hasBars }: LookupMethodFig
             />
           )}
           {shapes.hops.map((curve, i) => (
-            <Hop key={i} curve={curve} />
+            // A short hop has no space for an arrowhead.
+            <FigureArrow
+              key={i}
+              path={curve}
+              tone="message"
+              head={distance(curve.from, curve.to) > 20 ? 'solid' : 'none'}
+            />
           ))}
-          {shapes.pathArc && <path className={styles.path} d={shapes.pathArc} markerEnd="url(#head-message)" />}
+          {shapes.pathArc && <FigureArrow path={shapes.pathArc} tone="message" />}
           <CircleAtPoint className={styles.from} at={shapes.from} r={6} />
           {shapes.to && <Diamond at={shapes.to} />}
           {shapes.crashed && <Cross at={shapes.crashed} />}
@@ -76,12 +77,6 @@ function DirectoryBox({ at, load, crashed }: { at: Point; load: number; crashed:
       </text>
     </g>
   )
-}
-
-/** One hop of a query. A short hop has no space for an arrowhead. */
-function Hop({ curve }: { curve: BezierCurve }) {
-  const arrowhead = distance(curve.from, curve.to) > 20 ? 'url(#head-message)' : undefined
-  return <path className={styles.path} d={curveToSvgPath(curve)} markerEnd={arrowhead} />
 }
 
 /** A symbol from the figure, for use inside the legend's text. */

@@ -1,4 +1,4 @@
-import { pairs } from 'd3-array'
+import { pairs, ticks } from 'd3-array'
 import type { Address } from '../../../../../engine/kernel/role.ts'
 import { LOOKUP_SYSTEM_ID_BITS } from '../../../../../page-models/chord/directory/lookupSystem.ts'
 import type { LookupMeasurement } from '../../../../../page-models/chord/directory/measureLookupSystem.ts'
@@ -17,7 +17,7 @@ import {
   centerOfFigure,
   clockwiseAngle,
   ringAngleAtId,
-  ringArcSvgPath,
+  ringPointAtAngle,
   ringPointAtId,
 } from '../../../../../scene/graphics/ringGeometry.ts'
 import type { ElementSize } from '../../../../../ui/hooks/useElementSize.ts'
@@ -52,6 +52,8 @@ export function layOutLookupMethodFigure(measured: LookupMeasurement, size: Elem
   const minGap = (layout.size * MIN_CROSS_DISTANCE) / (2 * Math.PI * layout.radius)
   const crossAt = (id: DhtId) =>
     ringPointAtId(layout, first + Math.max(minGap, (id - first + layout.size) % layout.size))
+  const pointOnPathArc = (t: number) =>
+    ringPointAtAngle(layout, ringAngleAtId(layout, first) + t * clockwiseAngle(layout, first, last), -9)
   return {
     layout,
     ...layOutLoadBars(measured, layout, fullBarLength),
@@ -59,9 +61,7 @@ export function layOutLookupMethodFigure(measured: LookupMeasurement, size: Elem
     nodes: nodes.length > MAX_DRAWN_NODES ? [] : nodes.map(({ id }) => positionOf(id)),
     /** The hops of the example query. Empty if there are too many, in which case `pathArc` is drawn instead. */
     hops: isLong ? [] : hopCurves(example, layout),
-    pathArc: isLong
-      ? ringArcSvgPath(layout, ringAngleAtId(layout, first), clockwiseAngle(layout, first, last), -9)
-      : undefined,
+    pathArc: isLong ? { corners: ticks(0, 1, 50).map(pointOnPathArc) } : undefined,
     from: positionOf(first),
     /** The position where the query finds its key, or undefined if it fails. */
     to: example.length > 1 ? positionOf(last) : undefined,
