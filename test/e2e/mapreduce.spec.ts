@@ -389,17 +389,17 @@ test('Next shows where the tasks of the user’s text run, and the sentence foll
   await waitUntilReady(page)
   await common.stepForward(page).click()
   const [dataFlow, machines, schedule] = [0, 1, 2].map((i) => menus.views(page).nth(i))
-  await expect(machines).toHaveAttribute('aria-pressed', 'true')
+  await expect(dataFlow).toHaveAttribute('aria-pressed', 'true')
+  for (const i of [0, 1, 2])
+    await expect(page.locator(`[data-holds=local][data-node=w${i + 1}]`)).toContainText(`stores split ${i}`)
+  await machines.click()
   for (const i of [0, 1, 2]) await expect(page.locator(`[data-node=w${i + 1}] [data-attempt="m${i}.0"]`)).toBeVisible()
   await expect(page.locator('[data-read=local]')).toHaveCount(3)
   await expect(page.locator('[data-moving] [data-message]')).toHaveCount(3)
 
-  const sentences = [await common.narration(page).innerText()]
-  for (const view of [schedule, dataFlow]) {
-    await view.click()
-    await expect.poll(async () => sentences.includes(await common.narration(page).innerText())).toBe(false)
-    sentences.push(await common.narration(page).innerText())
-  }
-  await machines.click()
-  await expect(common.narration(page)).toHaveText(sentences[0], { useInnerText: true })
+  const placement = await common.narration(page).innerText()
+  await schedule.click()
+  await expect(common.narration(page)).toContainText('Each bar is one task')
+  await dataFlow.click()
+  await expect(common.narration(page)).toHaveText(placement, { useInnerText: true })
 })

@@ -82,7 +82,7 @@ for (const [mode, isPresenting] of [
 }
 
 test('the pair that the sentence follows travels along its lane to the reducer', async ({ page }) => {
-  const from = (await modelOf('mapreduce-word-count')).keySteps[6]
+  const from = (await modelOf('mapreduce-word-count')).keySteps[5]
   await page.clock.install()
   await openAsUser(page, `#/mapreduce/mapreduce-word-count/${from.step}`)
   const pair = page.locator('[data-stage] [data-message]', { hasText: 'be, 2' })

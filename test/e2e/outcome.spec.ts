@@ -349,11 +349,7 @@ test('word count on the user’s own text keeps the key steps of the lesson', as
     labels.push(await outcome.keyStepLabel(page, step).textContent())
   }
   // The lesson's first and last key steps are the input and the output, which become the start and the outcome.
-  // The derived Shuffle step shows a key's grouped values, so the lesson's Group step has no separate counterpart.
-  const phases = lesson.keySteps
-    .slice(1, -1)
-    .map(({ definition }) => definition.label)
-    .filter((label) => label !== 'Group')
+  const phases = lesson.keySteps.slice(1, -1).map(({ definition }) => definition.label)
   expect(labels.filter((label) => phases.includes(label))).toEqual(phases)
   await expect(plainNarration(page)).toContainText('tick')
 })

@@ -65,10 +65,12 @@ function checkReason(placement, { task, attempt, worker, locality, backup, maste
         : state === 'failed' && worker === failedOn
     expect(attempts.slice(0, attempt).some(isCause), text).toBe(true)
   }
-  expect(says('least busy')).toBe(locality === null)
+  expect(says('first idle worker') || says('fewest running tasks')).toBe(locality === null)
   if (locality === null) {
     const loadOf = (name) => tasksOf(name, 'maps').length + tasksOf(name, 'reduces').length
     const others = Object.keys(workers).filter((name) => isFree(name, 'reduces') && !hasTried(name))
+    expect(says('first idle worker')).toBe(loadOf(worker) === 0)
+    if (attempt === 0 && loadOf(worker) === 0) expect(others.find((name) => loadOf(name) === 0)).toBe(worker)
     return expect(others.filter((name) => loadOf(name) < loadOf(worker))).toEqual([])
   }
   expect(says('stores split')).toBe(locality === 'node')
@@ -126,7 +128,8 @@ test('every stated reason for a placement agrees with the facts of the scheduler
   expect(seen).toEqual(
     new Set([
       'already tried',
-      'least busy',
+      'first idle worker',
+      'fewest running tasks',
       'marked dead',
       'no free slot',
       'rack has split',

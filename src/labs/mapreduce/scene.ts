@@ -22,6 +22,7 @@ import { buildMachinesScene } from './machines/machinesScene.ts'
 import { findJobOnMaster, lastStepOfDisplayedJob } from './model/displayedJob.ts'
 import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from './model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, type JobViewModel } from './model/jobViewModel.ts'
+import { listHomesOfSplits } from './model/taskHosts.ts'
 import type { JobToggleName } from './model/toggles.ts'
 
 type JobRecording = Recording<MapReduceState>
@@ -32,6 +33,8 @@ interface JobSceneExtras {
   readonly followed?: MarkedJobKey | undefined
   /** The columns that the user has opened. */
   readonly chosenFocus?: JobFocus | undefined
+  /** Whether another scheduler, such as Mesos, chooses the workers. */
+  readonly isPlacedByOthers?: boolean
   /** Set for an outcome. Recording the original run takes time, so only the outcome's schedule reads it. */
   readonly finishedRun?: Pick<FinishedJobRun, 'original'> | undefined
 }
@@ -50,7 +53,7 @@ const measureFinishedJob = memoizeLast((recording: JobRecording, lastStep: numbe
   return {
     keys: job?.reduces.map(({ winner }) => winner?.report.inputGroups ?? 0),
     lines: isSmall ? countLinesOfJobContent(buildJobViewModel(frame, config)) : undefined,
-    hasRepeatedMap: job?.maps.some(({ attempts }) => attempts.length > 1) ?? false,
+    homes: job && !hasTooManyTasksForBoxes(countJobTasks(frame, config)) ? listHomesOfSplits(recording, job) : [],
     content: jobDataKindOf(config),
     isChain: plannedJobsOf(config).length > 1,
   }
@@ -83,13 +86,20 @@ const layOutColumnsAndRows = memoizeLast(
   },
 )
 
-function layOutDisplayedJob(input: JobSceneInput, { maps, reduces, outputs, shape }: JobViewModel, focus: JobFocus) {
+function layOutDisplayedJob(
+  input: JobSceneInput,
+  { maps, reduces, outputs, shape }: JobViewModel,
+  focus: JobFocus,
+  hasMapOutput: boolean,
+) {
   const { frame, recording, config, box, textScale, toggles } = input
   const job = measureFinishedJob(recording, lastStepOfDisplayedJob(recording, recording.length, frame.cursor), config)
   // A narrow box fits only two columns of long values, and a file repeats the results of reduce.
   const isCramped = job.content === 'custom' && focus === 'output' && reduces.length > 0 && isNarrowBox(box)
   const hasFiles = outputs.every(({ status }) => status === 'stored' || status === 'gone')
-  const omitted = isCramped && (hasFiles ? 'result' : 'output')
+  // Until there is map output, a narrow box needs that column's width for the words and their pairs.
+  const isMapping = focus === 'map' && !hasMapOutput && isNarrowBox(box)
+  const omitted = isMapping ? 'partition' : isCramped && (hasFiles ? 'result' : 'output')
   return layOutColumnsAndRows(box, textScale, toggles, job, maps.length, reduces.length, shape.combiner, focus, omitted)
 }
 
@@ -133,13 +143,12 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
   // The destination's view model has no texts, which the focus needs to find the split boundaries.
   const jobFocus = currentJobFocus({ ...shown, splits: model.splits })
   // In a narrow box, only the shuffle's columns include the reducers and their barrier.
-  const needsShuffle = toggles.shuffle || (isAboutBarrier && jobFocus === 'map' && isNarrowBox(box))
+  const isAboutReducers = isAboutBarrier || (!mapPhase && shown.reduces.some(({ worker }) => worker !== undefined))
+  const needsShuffle = toggles.shuffle || (isAboutReducers && jobFocus === 'map' && isNarrowBox(box))
   const focus = extras.chosenFocus ?? (needsShuffle ? 'shuffle' : mapPhase && jobFocus !== 'input' ? 'map' : jobFocus)
   const schedule = buildSchedule(input, marked, extras)
   // In a narrow box, the overview's text would be too small to read.
   const hasOverview = !schedule && Boolean(toggles.overview) && !toggles.shuffle && !isNarrowBox(box)
-  // A barrier that opens during the animation would only flash.
-  const wouldFlash = !isAboutBarrier && destination?.model.maps.every(({ status }) => status === 'done')
   // A followed word needs the columns.
   const machines =
     findViewOfJob(toggles) === 'workers' && !marked?.isNarrated ? buildMachinesScene(input, model) : undefined
@@ -149,14 +158,20 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
       : layOutJobFigureAtStep(
           frame,
           hideUnexplainedCuts(input, model),
-          layOutDisplayedJob(input, model, focus),
+          layOutDisplayedJob(
+            input,
+            model,
+            focus,
+            shown.maps.some(({ status }) => status === 'done'),
+          ),
           input.chosen,
           {
             marked,
             phase: mapPhase ?? currentJobPhase(shown, last),
             // The sentence about a followed word replaces the key step's sentence.
             subjects: marked?.isNarrated ? undefined : subjects,
-            hidesBarrier: wouldFlash || !toggles.progress,
+            hidesBarrier: !toggles.progress,
+            hasReasons: !extras.isPlacedByOthers,
           },
         )
   return {

@@ -89,8 +89,9 @@ function shuffleAndReduceSteps(job: PrerecordedJob, mapIndex: number): ScenarioK
     ),
     {
       at: 'mapsDone()',
-      label: 'Barrier',
-      claim: 'Reduce cannot start until *every map task has finished*, because any map task may emit any key.',
+      label: 'Maps done',
+      claim:
+        '*Every map task has finished*. Reducers may fetch earlier, but the reduce calls must wait, because any map task may emit any key.',
       check: [{ path: 'counters.MAP_OUTPUT_RECORDS', equals: totalLength(job.maps.map((task) => task.output)) }],
     },
     atMilestone(

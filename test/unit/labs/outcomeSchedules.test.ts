@@ -59,7 +59,7 @@ test.each(['mesos-drf-contended', 'mesos-drf-priority'])(
 test('the schedule of a job with a crashed worker ends at the time in the table', () => {
   const changed = crash('mapreduce-word-count', 'w1', 2000)
   const chart = buildOutcomeScheduleChart(changed.run, 950)
-  expect(showsSchedule(changed)).toBe(true)
+  expect(showsSchedule(changed)).toBe(false)
   expect(chart.now_s).toBeCloseTo(Number.parseFloat(changed.reading('jobTime')), 1)
   expect(barsOf(chart, 'w1')).toMatchObject([
     { look: 'failed', to_s: 2 },

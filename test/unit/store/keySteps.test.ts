@@ -119,9 +119,9 @@ describe('the user’s own input', () => {
       'Placement',
       'Map',
       'Combine',
-      'Barrier',
       'Reducers',
       'Shuffle',
+      'Barrier',
       'Reduce',
       'Outcome',
     ])

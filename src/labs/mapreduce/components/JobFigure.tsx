@@ -19,6 +19,7 @@ import { MapReduceNodeRow } from './MapReduceNodeRow.tsx'
 import { ShuffleLines } from './ShuffleLines.tsx'
 import { documentOutlinePath } from './shapes.tsx'
 import { TaskTiles } from './TaskTiles.tsx'
+import { OtherWorkersLabel, SplitReadArrows, WorkerFrames } from './WorkerFrames.tsx'
 
 interface JobFigureProps {
   drawing: JobFigureAtStep
@@ -40,6 +41,8 @@ export const JobFigure = memo(function JobFigure({ drawing, toggles, onFocus }: 
       <rect data-key-object fill="none" y={headings.y} width={space.width} height={Math.max(0, bottom - headings.y)} />
       <JobChainProgressBar {...drawing} />
       <MapReduceNodeRow chips={drawing.chips} />
+      <OtherWorkersLabel {...drawing} />
+      <WorkerFrames {...drawing} />
       {toggles.phases && <JobPhaseHeadings {...drawing} onFocus={onFocus} />}
       {toggles.lanes && <ShuffleLines {...drawing} />}
       {scale === 'tiles' ? <TaskTiles {...drawing} /> : <JobColumns drawing={drawing} showsLoads={toggles.loads} />}
@@ -85,6 +88,7 @@ function JobColumns({ drawing, showsLoads }: { drawing: JobFigureAtStep; showsLo
         {drawColumn('output', viewModel.outputs, (output, props) => (
           <OutputFileBox {...props} output={output} />
         ))}
+        <SplitReadArrows {...drawing} />
         <InputBlockReplicas {...drawing} />
         <ReduceBarrier {...drawing} />
       </g>

@@ -28,17 +28,22 @@ export function JobPhaseHeadings({
   ))
 }
 
-export function ReduceBarrier({ barrier, layout: { top, bottom } }: JobFigureAtStep) {
+/** The thin line leads from the label to the gates, which are solid while their reducers wait. */
+export function ReduceBarrier({ barrier, layout }: JobFigureAtStep) {
   if (barrier === undefined) return null
-  const { x, label, isOpen } = barrier
+  const { x, label, gates, isOpen } = barrier
   return (
-    <g data-barrier={isOpen ? 'open' : 'closed'}>
-      <path
-        d={`M${x} ${top}V${bottom}`}
-        {...paintLine('changed', 4)}
-        strokeLinecap="round"
-        strokeDasharray={isOpen ? '2 12' : undefined}
-      />
+    <g data-barrier={isOpen ? 'open' : 'closed'} pointerEvents="none">
+      <path d={`M${x} ${label.y - 8}V${layout.top}`} {...paintLine('changed', 1.25)} />
+      {gates.map((gate, i) => (
+        <path
+          key={i}
+          d={`M${x} ${gate.y + 2}v${gate.height - 4}`}
+          {...paintLine('changed', 5)}
+          strokeLinecap="round"
+          strokeDasharray={gate.isOpen ? '1 12' : undefined}
+        />
+      ))}
       <FigureText {...label} anchor="end" size={JOB_TEXT_SIZE} tone="changed" weight={650} />
     </g>
   )

@@ -1,4 +1,4 @@
-import { type MouseEvent, useCallback, useEffect, useMemo, useState } from 'react'
+import { type MouseEvent, use, useCallback, useEffect, useMemo, useState } from 'react'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { FinishedJobRun } from '../../../narration/mapreduce/story/jobSummary.ts'
@@ -10,13 +10,14 @@ import { mainView, useFollowedWord, useView } from '../../../store/view.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
+import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
 import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
-import { useMapReduceToggles, useViewsOfJob } from '../controls/useMapReduceToggles.ts'
+import { isLessonOnMachines, useMapReduceToggles, useViewsOfJob } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { useFollowedWordEvents, useNarrateFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import { MachinesFigure } from '../machines/MachinesFigure.tsx'
@@ -69,6 +70,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     {
       followed: word === undefined ? undefined : { word, isNarrated },
       chosenFocus,
+      isPlacedByOthers: use(NodeMenusInStackLayerContext) !== undefined,
       finishedRun: input.isOutcome ? (finishedRunOf(opened) as FinishedJobRun) : undefined,
     },
   )
@@ -78,7 +80,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   useMainMoveSelector((steps, recording) => {
     const { show } = keyStepsOfRun(opened).find(({ step }) => step === steps.at(-1)?.index)?.definition ?? {}
     if (schedule || hasOverview) return selectStatesWithoutMessages(steps, recording)
-    const endsOnMachines = show?.workers ?? mainView.getState().toggles.workers
+    const endsOnMachines = show?.workers ?? mainView.getState().toggles.workers ?? isLessonOnMachines(opened.scenario)
     return (endsOnMachines ? selectMovesOfAssignments : selectMovesOfJob(opened, toggles))(steps, recording)
   })
   const isFolding = useIsFolding(focus)

@@ -84,22 +84,14 @@ export function ShuffleLines({ shuffle, layout, viewModel, replicas }: JobFigure
   )
 }
 
-/** Connects the placeholders of the phases that a task has not reached yet. The boxes cover the rest of each line. */
-function pathThroughPlaceholders(
-  { columns, rows, reduceRows, isMapOnly }: JobLayout,
-  { maps, outputs }: JobViewModel,
-): string {
-  const { split, partition, reduce, output } = columns
+/** Connects each task to the placeholder of its output file. The boxes cover the rest of each line. */
+function pathThroughPlaceholders({ columns, reduceRows, isMapOnly }: JobLayout, { outputs }: JobViewModel): string {
+  const { map, reduce, output } = columns
   const line = (row: JobLayout['rows'][number], from: number, to: number) => `M${from} ${row.y + row.height / 2}H${to}`
-  const beforeShuffle = rows.map((row, i) =>
-    partition.width > 0 && maps[i]?.partitions === undefined
-      ? line(row, split.x + 2, partition.x + partition.width)
-      : '',
-  )
   const afterShuffle = reduceRows.map((row, i) =>
     output.width > 0 && outputs[i]?.status !== 'stored'
-      ? line(row, (isMapOnly ? split : reduce).x + 2, output.x + output.width / 2)
+      ? line(row, (isMapOnly ? map : reduce).x + 2, output.x + output.width / 2)
       : '',
   )
-  return [...beforeShuffle, ...afterShuffle].join('')
+  return afterShuffle.join('')
 }

@@ -1,6 +1,6 @@
 import { use, useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
-import { indexItemsBy, withoutItem } from '../../../engine/text/collections.ts'
+import { indexItemsBy } from '../../../engine/text/collections.ts'
 import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
@@ -50,6 +50,12 @@ type StageToggle = FigureToggle<
 
 export const MACHINES_TOGGLE: StageToggle = { name: 'workers', label: 'Machines', on: false }
 
+/** If an author shows the machines in every key step, the generated steps and the outcome stay in that view. */
+export const isLessonOnMachines = ({ beats = [] }: Pick<MapReduceScenario, 'beats'> = {}): boolean =>
+  beats.length > 0 && beats.every(({ show }) => show?.workers)
+
+const isMachinesToggle = ({ name }: StageToggle) => name === MACHINES_TOGGLE.name
+
 interface ShownToggles {
   readonly toggles: readonly StageToggle[]
   readonly showsHdfs: boolean
@@ -76,7 +82,7 @@ export function useMapReduceToggles(): ShownToggles {
   const isStackLayer = use(NodeMenusInStackLayerContext) !== undefined
   return useMemo(() => {
     const shown = selectToggles(scenario, builtIn, isInKeySteps, chosen, hasFault)
-    return isStackLayer ? { ...shown, toggles: withoutItem(shown.toggles, MACHINES_TOGGLE) } : shown
+    return isStackLayer ? { ...shown, toggles: shown.toggles.filter((toggle) => !isMachinesToggle(toggle)) } : shown
   }, [scenario, builtIn, isInKeySteps, chosen, hasFault, isStackLayer])
 }
 
@@ -122,7 +128,7 @@ function selectToggles(
     toggles: [
       { name: 'nodes', label: RUN_DEPENDENT_LABELS.nodes, on },
       ...JOB_FIGURE_TOGGLES,
-      MACHINES_TOGGLE,
+      { ...MACHINES_TOGGLE, on: isLessonOnMachines(scenario) },
       machines,
       ...diagrams(false),
     ],
@@ -132,7 +138,7 @@ function selectToggles(
 
 /** Returns the named views of a job. A lesson about another figure offers that figure in place of the schedule. */
 export function useViewsOfJob({ scenario, source }: MapReduceRun): FigureViews | undefined {
-  const hasMachines = useMapReduceToggles().toggles.includes(MACHINES_TOGGLE)
+  const hasMachines = useMapReduceToggles().toggles.some(isMachinesToggle)
   if (scenario.config.input === undefined) return undefined
   const diagrams = listDiagramToggles(scenario, false).map(({ name }) => name)
   const lesson = source.builtIn ?? scenario.basedOn

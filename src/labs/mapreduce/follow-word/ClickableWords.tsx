@@ -1,4 +1,4 @@
-import { createContext, useContext } from 'react'
+import { type CSSProperties, createContext, useContext } from 'react'
 import { createArray, maxOverItems } from '../../../engine/text/collections.ts'
 import { fitSquaresInArea } from '../../../scene/graphics/evenDivision.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -14,11 +14,14 @@ export const MarkedKeyContext = createContext<string | undefined>(undefined)
 /** Draws words, pairs and values. The user can click a word or a pair to follow its key. */
 export function ClickableWords({ words }: { words: readonly PositionedWordOrPair[] }) {
   const markedKey = useContext(MarkedKeyContext)
-  return words.map(({ text, keys, value = '', pill, isWrong, fontSize, x, y, width, height }, i) => {
+  return words.map(({ text, keys, value = '', pill, isWrong, fontSize, x, y, width, height, origin }, i) => {
     const cell = monospaceCharWidth(fontSize)
+    const travel = origin && { '--origin': `${origin.x - x}px ${origin.y - y}px`, '--turn': i / words.length }
     return (
       <g
         key={i}
+        style={travel as CSSProperties | undefined}
+        data-emitted={origin && true}
         className={styles.token}
         data-pill={pill}
         data-wrong={isWrong || undefined}

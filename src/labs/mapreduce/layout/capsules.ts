@@ -49,7 +49,7 @@ const BUSY_LANE_WIDTH = 24
 /** A pair keeps clear of a square of this size around each end of its lane. */
 const LANE_END_SIZE = 64
 /** The style sheet enlarges a pair with the marked key to about this size, if the lanes are long enough. */
-const LARGE_PAIR = { widthFactor: 1.8, height: 52, minLaneWidth: 400 } as const
+const LARGE_PAIR = { widthFactor: 1.8, height: 52, minLaneWidth: 360 } as const
 const SMALL_PAIR = { widthFactor: 1.1, height: 36 } as const
 
 /** The key that the figure marks in every phase, because the user follows it or the headline quotes it. */

@@ -2,7 +2,6 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { PastNowOrFuture } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { JOB_DISPLAY_PHASES, type JobDisplayPhase, type JobFocus } from '../model/jobPhase.ts'
-import { countMapTasksBeforeBarrier, type MapTaskViewModel } from '../model/mapTasks.ts'
 import type { JobColumn } from './columnWidths.ts'
 import type { JobLayout } from './jobLayout.ts'
 
@@ -18,15 +17,22 @@ export interface JobColumnHeading extends PixelRect {
 
 type Heading = readonly [name: string, phase: JobDisplayPhase, focus: JobFocus, columns: readonly JobColumn[]]
 
-function headingsOf({ focus, scale }: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
+function headingsOf({ focus, scale, columns }: JobLayout, combiner: boolean, isWriting: boolean): readonly Heading[] {
   // While the shuffle is open, it includes the boxes at both ends of its lanes.
   const isShuffleOpen = focus === 'shuffle' && scale === 'boxes'
+  // Until reduce runs, a reducer's box only collects pairs. So the barrier lies between these two headings.
+  const isFetching = isShuffleOpen || (focus !== 'output' && columns.result.width > 0)
   return [
     ['Input', 'input', 'input', ['split']],
     [isWriting ? 'Replicas' : 'Map', 'map', 'map', ['map']],
     [combiner ? 'Combine' : 'Partition', 'combine', 'map', [isShuffleOpen ? 'combined' : 'partition']],
-    ['Shuffle', 'shuffle', 'shuffle', isShuffleOpen ? ['partition', 'lanes', 'reduce'] : ['lanes']],
-    ['Reduce', 'reduce', 'output', isShuffleOpen ? ['result'] : ['reduce', 'result']],
+    [
+      'Shuffle',
+      'shuffle',
+      'shuffle',
+      isShuffleOpen ? ['partition', 'lanes', 'reduce'] : isFetching ? ['lanes', 'reduce'] : ['lanes'],
+    ],
+    ['Reduce', 'reduce', 'output', isFetching ? ['result'] : ['reduce', 'result']],
     ['Output', 'output', 'output', ['output']],
   ]
 }
@@ -66,33 +72,4 @@ export function layOutColumnHeadings(
       height: fontSize,
     }
   })
-}
-
-/**
- * Returns the barrier in front of reduce when it explains a wait: the reducers are already fetching, or only one of
- * several map tasks is left. If a key step is about the barrier after the last map task, the line is open.
- */
-export function layOutReduceBarrier(
-  layout: JobLayout,
-  titles: readonly JobColumnHeading[],
-  maps: readonly MapTaskViewModel[],
-  isSubject: boolean,
-) {
-  const { columns, gap, top, focus } = layout
-  const heading = titles.find((title) => title.focus === 'shuffle')
-  const isInShuffle = focus === 'shuffle'
-  const unfinished = countMapTasksBeforeBarrier(maps, isInShuffle)
-  const isWaiting = isInShuffle ? unfinished > 0 : unfinished === 1 && maps.length > 2
-  if (layout.scale === 'tiles' || !heading || !(isInShuffle || focus === 'map') || !(isWaiting || isSubject))
-    return undefined
-  const x = isInShuffle ? columns.reduce.x + columns.reduce.width + gap / 2 : columns.reduce.x - 16
-  const progress = `Barrier: ${maps.length - unfinished} of ${maps.length}`
-  const label = {
-    x: x - 8,
-    y: isInShuffle ? heading.y + heading.height * 0.855 - 4.5 : top + 5.5,
-    // Bold text is wider than its estimate.
-    width: (x - 8 - (isInShuffle ? heading.x + heading.width + gap : columns.lanes.x)) / 1.08,
-    text: [`${progress} map tasks done`, `${progress} done`, 'Barrier'],
-  }
-  return { x, label, isOpen: unfinished === 0 }
 }

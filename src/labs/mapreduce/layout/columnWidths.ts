@@ -43,7 +43,7 @@ const PLANS: Readonly<Record<JobFocus | 'shortResults' | 'allPhases' | 'mapOnly'
     folded: ['result', 'output', 'reduce', 'lanes'],
   },
   shuffle: {
-    open: { partition: [180, 0.18], lanes: [220, 0.66], reduce: [160, 0.16] },
+    open: { partition: [176, 0.18], lanes: [220, 0.66], reduce: [176, 0.16] },
     folded: ['combined', 'split', 'result', 'output', 'map'],
   },
   output: {
@@ -68,7 +68,7 @@ const FOLDED_WIDTHS: Readonly<Record<JobColumn, number>> = {
   combined: 80,
   partition: 80,
   lanes: 70,
-  reduce: 122,
+  reduce: 134,
   result: 62,
   output: 70,
 }
@@ -91,12 +91,16 @@ interface ColumnOptions {
   readonly content: JobDataKind
   readonly hasCombiner: boolean
   readonly gap: number
+  /** The space before the first column, for the names of the workers. */
+  readonly indent: number
+  /** The additional space between a split and its map task, for the arrow of the read. */
+  readonly readGap: number
 }
 
 /** Divides a width among the columns. The open columns get all the space that the folded columns leave. */
 export function layOutJobColumns(
   width: number,
-  { plan, hidden, content, hasCombiner, gap }: ColumnOptions,
+  { plan, hidden, content, hasCombiner, gap, indent, readGap }: ColumnOptions,
 ): Record<JobColumn, JobColumnExtent> {
   const open = { ...PLANS[plan].open }
   for (const column of hidden) delete open[column]
@@ -114,8 +118,13 @@ export function layOutJobColumns(
   const folded = PLANS[plan].folded.filter(
     (column) => !hidden.includes(column) && (column !== 'combined' || (hasCombiner && content !== 'pairs')),
   )
+  const spaceForRead = () => (open.split || folded.includes('split') ? readGap : 0)
   const spaceForOpen = () =>
-    width - gap * (Object.keys(open).length - 1) - sum(folded, (column) => FOLDED_WIDTHS[column] + gap)
+    width -
+    indent -
+    spaceForRead() -
+    gap * (Object.keys(open).length - 1) -
+    sum(folded, (column) => FOLDED_WIDTHS[column] + gap)
   while (folded.length > 0 && spaceForOpen() < needed) folded.shift()
   const spare = spaceForOpen() - needed
   const shareOf = (column: JobColumn) => {
@@ -125,13 +134,13 @@ export function layOutJobColumns(
     return column === 'lanes' && content === 'custom' ? share / 4 : share
   }
   const columns = {} as Record<JobColumn, JobColumnExtent>
-  let x = 0
+  let x = indent
   for (const column of JOB_COLUMNS) {
     const base = folded.includes(column) ? FOLDED_WIDTHS[column] : neededBy(column)
     const own = base + (spare * shareOf(column)) / (sum(JOB_COLUMNS, shareOf) || 1)
     // A list of pairs is so short that it fits into a folded column.
     columns[column] = { x, width: own, isOpen: column in open || content === 'pairs' }
-    if (own > 0) x += own + gap
+    if (own > 0) x += own + gap + (column === 'split' ? readGap : 0)
   }
   return columns
 }

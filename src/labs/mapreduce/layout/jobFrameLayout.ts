@@ -5,28 +5,34 @@ import type { Step } from '../../../engine/record/step.ts'
 import type { KeyStepSubjects } from '../../../engine/scenario/scenario.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
+import { listHostsOfMapTasks, type MapTaskHosts } from '../model/taskHosts.ts'
 import { layOutJobMessages, type MarkedJobKey } from './capsules.ts'
-import { layOutColumnHeadings, layOutReduceBarrier } from './columnHeadings.ts'
+import { layOutColumnHeadings } from './columnHeadings.ts'
 import { findJobFigureBox, JOB_TEXT_SIZE, type JobLayout } from './jobLayout.ts'
 import type { InputReplicaShape, JobFigureShapes } from './messageCurves.ts'
 import { findJobMessageSourceAndTarget, type JobMessageEndpoint } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
-import { layOutNodeChips } from './nodeChips.ts'
+import { layOutMasterRow, layOutNodeChips } from './nodeChips.ts'
 import { layOutPartitionRows, type PartitionRow } from './partitionRows.ts'
+import { layOutReduceBarrier } from './reduceBarrier.ts'
 import { layOutShuffleLines } from './shuffleLines.ts'
 import { layOutMapAndReduceTiles } from './taskTiles.ts'
+import { layOutWorkerFrames, type WorkerFrame } from './workerFrames.ts'
 
 /** Everything that the job figure draws at one step of the run. */
 export interface JobFigureAtStep extends JobFigureShapes {
   /** The rows of each map task's output box. */
   readonly partitionRows: readonly (readonly PartitionRow[])[]
+  readonly hosts: readonly MapTaskHosts[]
+  /** A worker without a frame is among the `chips`. */
+  readonly workers: readonly WorkerFrame[]
   readonly markedKey: string | undefined
   readonly barrier: ReturnType<typeof layOutReduceBarrier>
   /** Whether a key step is about the active boxes, so that the other boxes step back. */
@@ -42,6 +48,8 @@ interface JobFigureEmphasis {
   /** Undefined if the sentence describes the current event and is not a key step's headline. */
   readonly subjects?: KeyStepSubjects | undefined
   readonly hidesBarrier?: boolean | undefined
+  /** False if another scheduler than the job's master chooses the workers. */
+  readonly hasReasons?: boolean | undefined
   readonly phase?: JobDisplayPhase
 }
 
@@ -51,11 +59,24 @@ export function layOutJobFigureAtStep(
   viewModel: JobViewModel,
   layout: JobLayout,
   selected: Address | undefined,
-  { marked, subjects, hidesBarrier, phase = currentJobPhase(viewModel, frame.last) }: JobFigureEmphasis = {},
+  {
+    marked,
+    subjects,
+    hidesBarrier,
+    hasReasons = true,
+    phase = currentJobPhase(viewModel, frame.last),
+  }: JobFigureEmphasis = {},
 ): JobFigureAtStep {
+  const replicas = layout.focus === 'input' ? layOutReplicas(viewModel, layout) : []
+  const hasFrames = layout.scale === 'boxes' && replicas.length === 0
+  const hosts = hasFrames ? listHostsOfMapTasks(frame, viewModel, layout.homes) : []
+  const workers = hasFrames ? layOutWorkerFrames(frame, viewModel, hosts, layout, { selected, hasReasons }) : []
+  const isUnframed = (name: string) => !workers.some(({ worker }) => worker === name)
   const chipPositions = layout.hasNodes
     ? layOutNodeChips(layout, listNonWorkerNodes(frame), listWorkerNames(frame))
-    : []
+    : layout.hasMasterRow
+      ? layOutMasterRow(layout, MAPREDUCE_MASTER, listWorkerNames(frame).filter(isUnframed))
+      : []
   const { nodes } = getDisplayedStepDetails(frame)
   const chips = chipPositions.map((place): MapReduceNodeChip => {
     const state = frame.state(place.address)
@@ -63,11 +84,10 @@ export function layOutJobFigureAtStep(
       ...place,
       status: isNodeUp(frame, place.address) ? 'up' : 'down',
       slow: state?.role === 'worker' ? state.slow : 1,
-      active: nodes.includes(place.address),
+      active: layout.hasNodes && nodes.includes(place.address),
       selected: place.address === selected,
     }
   })
-  const replicas = layout.focus === 'input' ? layOutReplicas(viewModel, layout) : []
   const tiles = layout.scale === 'tiles' ? layOutMapAndReduceTiles(viewModel, layout) : undefined
   const titles = layOutColumnHeadings(layout, viewModel.shape.combiner, replicas.length > 0, phase)
   const markedKey = marked?.word
@@ -83,8 +103,10 @@ export function layOutJobFigureAtStep(
   return {
     ...shapes,
     partitionRows,
+    hosts,
+    workers,
     markedKey,
-    barrier: hidesBarrier ? undefined : layOutReduceBarrier(layout, titles, viewModel.maps, parts.includes('barrier')),
+    barrier: hidesBarrier ? undefined : layOutReduceBarrier(shapes, parts.includes('barrier')),
     hasSubject: parts.some((part) => part !== 'barrier'),
     active: new Set(subjects ? parts : activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
     messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),

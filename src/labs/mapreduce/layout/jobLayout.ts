@@ -1,4 +1,4 @@
-import { range, sum } from 'd3-array'
+import { groups, range, sum } from 'd3-array'
 import { createFigureSpace, type FigureSpace, isNarrowBox, type Size } from '../../../scene/graphics/figureSpace.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
@@ -21,6 +21,12 @@ interface VerticalExtent {
   readonly height: number
 }
 
+/** The space for a worker's name: a line above its boxes, a margin beside them, or neither. */
+export interface WorkerLabelSpace {
+  readonly top: number
+  readonly left: number
+}
+
 /** The positions of the nodes, headings, columns and rows on the job stage. */
 export interface JobLayout {
   readonly space: FigureSpace
@@ -33,8 +39,13 @@ export interface JobLayout {
   readonly gap: number
   /** Whether the row of nodes is drawn, with the messages that start or end there. */
   readonly hasNodes: boolean
-  /** Whether the boxes name the disks that hold their data. This explains where a task runs, or runs again. */
-  readonly showsHosts: boolean
+  /** Whether the row above the headings has the master and the workers without a frame, in place of all nodes. */
+  readonly hasMasterRow: boolean
+  /** The distance from a worker's frame to its boxes. */
+  readonly framePadding: number
+  readonly workerLabels: Readonly<Record<'map' | 'reduce', WorkerLabelSpace>>
+  /** For each split, the worker that stores it when the job starts. */
+  readonly homes: readonly (string | undefined)[]
   /** The row above the nodes that shows the job's position in a chain. Undefined for a single job. */
   readonly chainRow: VerticalExtent | undefined
   /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
@@ -66,8 +77,8 @@ interface JobLayoutInputs {
   readonly keys?: readonly number[] | undefined
   /** The lines that the boxes of a small job need. */
   readonly lines?: JobContentLines | undefined
-  /** Whether a map task runs more than once. */
-  readonly hasRepeatedMap?: boolean
+  /** The worker that stores each split. The rows of one worker are neighbors. */
+  readonly homes?: readonly (string | undefined)[] | undefined
   readonly content?: JobDataKind
   readonly hasCombiner?: boolean
   readonly isChain?: boolean
@@ -107,46 +118,85 @@ const SHORT_STAGE_PX = 460
 /** A narrow stage draws the nodes on two lines if it is at least this tall. */
 const MIN_TWO_LINE_HEIGHT_PX = 260
 
+const WORKER_LABEL_SIZE = { top: 17, left: 30 } as const
+/** In a lower row, a line for the worker's name would displace the pairs. A narrow stage has no other place for it. */
+const MIN_ROW_FOR_LABEL_LINE_PX = { wide: 84, narrow: 66 } as const
+/** The length of the arrow from a split to its map task, in addition to the gap between the columns. */
+const READ_GAP_PX = { wide: 30, narrow: 12 } as const
+
 /** Whether a job has so many tasks that it is drawn as tiles on any stage. */
 export const hasTooManyTasksForBoxes = ({ maps, reducers }: JobLayoutInputs): boolean => maps > 12 || reducers > 8
 
 /** Lays out the job figure for a stage of the given size. The columns of `focus` get most of the width. */
 export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInputs, focus: JobFocus): JobLayout {
-  const { maps, reducers, content = 'words', hasCombiner = false, hasNodes = true, hidden = [] } = job
+  const { maps, reducers, content = 'words', hasCombiner = false, hasNodes = true, hidden = [], homes = [] } = job
   const zoom = Math.max(1, textScale, Math.min(box.width / NOMINAL_SIZE.width, box.height / NOMINAL_SIZE.height))
   const isNarrow = isNarrowBox(box)
   const isShort = box.height / zoom < SHORT_STAGE_PX
+  // A projector's stage is short in proportion to its text, but its chips need not be large enough for a finger.
+  const isFlat = isShort && !isNarrow
   const verticalMargins = isShort ? { top: 4, bottom: 6 } : { top: 12, bottom: 14 }
   const space = createFigureSpace(box, zoom, { left: MARGIN_PX[isNarrow ? 'narrow' : 'wide'], ...verticalMargins })
   const { width, height: bottom } = space
-  const lines = isNarrow && box.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
+  const hasMasterRow = !hasNodes && box.height / zoom >= MIN_TWO_LINE_HEIGHT_PX
+  const lines = hasNodes && isNarrow && box.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
   const chainRow = job.isChain ? { y: -4, height: isShort ? 20 : 26 } : undefined
-  const nodeRow = { y: chainRow?.height ?? 0, height: isShort ? 24 : 26, lines } as const
+  const nodeRow = {
+    y: chainRow?.height ?? 0,
+    height: hasMasterRow ? (isFlat ? 18 : 22) : isShort ? 24 : 26,
+    lines,
+  } as const
   const nodesEnd = nodeRow.y + lines * nodeRow.height + (lines - 1) * 5
   const corridorY = nodesEnd + (isShort ? 18 : 23)
-  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 15) : nodeRow.y + (isShort ? 0 : 4)
-  const headings = { y: headingsY, height: isShort ? 24 : 32 }
-  const top = headings.y + headings.height + (isShort ? 6 : hasNodes ? 10 : 12)
-  const rowGap = isShort || maps > 6 ? 5 : 10
-  const heightOfEach = (count: number) => (bottom - top + rowGap) / Math.max(1, count) - rowGap
-  const row = heightOfEach(maps)
-  const hasTiles = hasTooManyTasksForBoxes(job) || Math.min(row, heightOfEach(reducers)) < 22
-  const titleHeight = Math.min(row, heightOfEach(reducers)) < 100 ? 23 : 31
-  const rows = hasTiles ? [] : range(maps).map((i) => ({ y: top + i * (row + rowGap), height: row }))
+  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 15) : hasMasterRow ? nodesEnd + (isFlat ? 0 : 2) : nodeRow.y
+  const headings = { y: headingsY, height: isFlat && hasMasterRow ? 20 : isShort ? 24 : 28 }
+  const top = headings.y + headings.height + (isShort ? 6 : 8)
+  const framePadding = isShort || maps > 6 ? 2 : 4
+  const frameGap = isFlat ? 2 : isShort || maps > 6 ? 3 : 7
+  const heightOfFrame = (count: number) => (bottom - top + frameGap) / Math.max(1, count) - frameGap
+  const isBeforeShuffle = focus === 'input' || focus === 'map'
+  // From the shuffle on, a small stage needs every line for keys. The titles of the tasks then name the workers.
+  const fitsLabelLine = (count: number) =>
+    (isBeforeShuffle || !(isNarrow || isShort)) &&
+    heightOfFrame(count) >= MIN_ROW_FOR_LABEL_LINE_PX[isNarrow ? 'narrow' : 'wide']
+  const hasTiles = hasTooManyTasksForBoxes(job) || heightOfFrame(Math.max(maps, reducers)) < 18 + 2 * framePadding
+  const workerLabels = {
+    map: {
+      top: fitsLabelLine(maps) ? WORKER_LABEL_SIZE.top : 0,
+      left: fitsLabelLine(maps) || isNarrow || hasTiles ? 0 : WORKER_LABEL_SIZE.left,
+    },
+    // The shuffle arrives at the left edge of a reducer.
+    reduce: { top: fitsLabelLine(reducers) ? WORKER_LABEL_SIZE.top : 0, left: 0 },
+  }
+  const [aboveMap, aboveReducer] = [workerLabels.map.top + framePadding, workerLabels.reduce.top + framePadding]
+  const row = heightOfFrame(maps) - aboveMap - framePadding
+  const reducerRow = heightOfFrame(reducers) - aboveReducer - framePadding
+  const titleHeight = Math.min(row, reducerRow) >= 100 ? 31 : isShort ? 20 : 23
+  const order = groups(range(hasTiles ? 0 : maps), (i) => homes[i] ?? i).flatMap(([, splits]) => splits)
+  const rows = order.map((_, i) => ({
+    y: top + order.indexOf(i) * (heightOfFrame(maps) + frameGap) + aboveMap,
+    height: row,
+  }))
 
   // Even a single key may need several lines: it can have many values, and those of a custom job can be long.
   const keys = range(reducers).map((i) =>
-    clamp(Math.max(job.keys?.[i] ?? 1, job.lines?.reducers[i] ?? 1), content === 'custom' ? 3 : 1, MAX_WEIGHTED_KEYS),
+    isBeforeShuffle
+      ? 1
+      : clamp(
+          Math.max(job.keys?.[i] ?? 1, job.lines?.reducers[i] ?? 1),
+          content === 'custom' ? 3 : 1,
+          MAX_WEIGHTED_KEYS,
+        ),
   )
   // If space is short, each box first gets one line. Otherwise a box with few keys would look empty.
-  const bodiesHeight = (heightOfEach(reducers) - titleHeight - 5) * reducers
+  const bodiesHeight = (reducerRow - titleHeight - 5) * reducers
   const isCrowded = (bodiesHeight * Math.min(...keys)) / sum(keys) < 16
-  const emptyHeight = Math.min(titleHeight + (isNarrow ? 19 : isCrowded ? 21 : 5), heightOfEach(reducers))
-  const heightPerKey = ((heightOfEach(reducers) - emptyHeight) * reducers) / sum(keys)
-  let nextY = top
+  const emptyHeight = Math.min(titleHeight + (isCrowded ? 21 : 5), reducerRow)
+  const heightPerKey = ((reducerRow - emptyHeight) * reducers) / sum(keys)
+  let nextY = top + aboveReducer
   const reduceRows = keys.map((count) => {
     const reduceRow = { y: nextY, height: emptyHeight + count * heightPerKey }
-    nextY += reduceRow.height + rowGap
+    nextY += reduceRow.height + framePadding + frameGap + aboveReducer
     return reduceRow
   })
 
@@ -158,18 +208,20 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
     rows.every(({ height }, i) => heightOfLines(needed?.maps[i]) <= height) &&
     reduceRows.every(({ height }, i) => heightOfLines(needed?.reducers[i]) <= height)
   const showsAllPhases = job.wantsAllPhases === true && focus === 'output' && needed !== undefined
-  const isBeforeShuffle = focus === 'input' || focus === 'map'
   const heightOfReducer = (i: number) =>
     isBeforeShuffle ? FOLDED_REDUCER_HEIGHT_PX : heightOfLines(needed?.reducers[i])
   const textFactor = (isSparse ? SPARSE_TEXT_FACTOR : 1) * (hidden.includes('reduce') ? MAP_SIDE_TEXT_FACTOR : 1)
   const mono = Math.min(
     MAX_MONO_FONT_SIZE,
     (MONO_FONT_SIZES[content][focus] * textFactor * width) / (NOMINAL_SIZE.width - 2 * MARGIN_PX.wide),
-    (focus === 'output' ? heightPerKey : (row - titleHeight - 6) / (content === 'pairs' ? 2 : 3)) /
-      LINE_HEIGHTS.roomy || 0,
+    (focus === 'output'
+      ? heightPerKey
+      : (row - titleHeight - 6) / (content === 'pairs' ? 2 : focus === 'input' ? 3.6 : 3)) / LINE_HEIGHTS.roomy || 0,
   )
   // Control messages travel down the gaps between the columns.
   const gap = hasNodes && !isNarrow ? 14 : 8
+  const indent = workerLabels.map.left
+  const readGap = indent + READ_GAP_PX[isNarrow || !isBeforeShuffle ? 'narrow' : 'wide']
   const focusPlan = focus === 'output' && content === 'custom' && job.lines?.hasShortResults ? 'shortResults' : focus
   const plan = hasTiles ? 'tiles' : isMapOnly ? 'mapOnly' : showsAllPhases ? 'allPhases' : focusPlan
   const estimated: JobLayout = {
@@ -180,12 +232,15 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
     isMapOnly,
     gap,
     hasNodes,
-    showsHosts: hasNodes || job.hasRepeatedMap === true,
+    hasMasterRow,
+    framePadding,
+    workerLabels,
+    homes,
     chainRow,
     nodeRow,
     corridorY,
     headings,
-    columns: layOutJobColumns(width, { plan, hidden, content, hasCombiner, gap }),
+    columns: layOutJobColumns(width, { plan, hidden, content, hasCombiner, gap, indent, readGap }),
     rows,
     reduceRows: hasTiles || isMapOnly ? rows : reduceRows.map((extent, i) => limitHeight(extent, heightOfReducer(i))),
     top,

@@ -64,6 +64,28 @@ export function layOutNodeChips(
   ]
 }
 
+/** The text in front of the workers that have no frame. A narrow stage has no space for it. */
+export const OTHER_WORKERS_LABEL = { text: 'Other workers', width: 96, minStageWidth: 560 } as const
+
+/** Places the master and the workers without a frame at the left, and leaves the rest of the row to the barrier. */
+export function layOutMasterRow(
+  { space, nodeRow }: JobLayout,
+  master: string,
+  workers: readonly string[],
+): NodeChipBox[] {
+  const { y, height } = nodeRow
+  const width = master.length * CHARACTER + PADDING
+  const x = width + (space.width >= OTHER_WORKERS_LABEL.minStageWidth ? OTHER_WORKERS_LABEL.width + 24 : 8)
+  const longest = Math.max(0, ...workers.map((name) => name.length))
+  const box = { x, y, height, width: Math.min(space.width - x, workers.length * (longest * CHARACTER + PADDING + 6)) }
+  const { boxAt } = fitSquaresInArea(workers.length, box, 4, MAX_SQUARE_PX)
+  return [
+    { address: master, label: 'Master', x: 0, y, width, height },
+    ...(layOutNamedChips(workers, box, true) ??
+      workers.map((address, i) => ({ address, label: undefined, ...boxAt(i) }))),
+  ]
+}
+
 /** Returns equally wide chips with names, with full padding if possible. Returns undefined if they do not fit. */
 function layOutNamedChips(workers: readonly string[], box: PixelRect, fromLeft: boolean): NodeChipBox[] | undefined {
   const longest = Math.max(0, ...workers.map((name) => name.length))

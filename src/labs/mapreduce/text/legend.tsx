@@ -21,6 +21,17 @@ export const mapReduceLegend: readonly LegendEntry[] = [
   },
   {
     drawing: (
+      <>
+        <rect x="4" y="3" width="56" height="26" rx="6" fill="var(--page)" stroke="var(--line-2)" />
+        <rect x="9" y="12" width="46" height="13" rx="3" fill="var(--paper)" stroke="var(--line-2)" />
+      </>
+    ),
+    name: 'Gray frame',
+    meaning:
+      'A worker, around the splits that it stores and the tasks that it runs. A dashed arrow between two frames is a read over the network',
+  },
+  {
+    drawing: (
       <rect
         x="14"
         y="4"

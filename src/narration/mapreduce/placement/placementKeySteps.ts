@@ -12,7 +12,7 @@ type JobRecording = Recording<MapReduceState>
 /**
  * Returns the key steps that show where the tasks of the first job run: the first map tasks, the last of those that had
  * to wait, the reducers, and the first retry or backup. An author's key step that opens the Machines view replaces the
- * first two, and one that closes it replaces all.
+ * first two, and one that closes it replaces all. One with the same label replaces that step.
  */
 export function choosePlacementKeySteps(
   recording: JobRecording,
@@ -32,7 +32,9 @@ export function choosePlacementKeySteps(
     'New worker': repeated,
   }
   return Object.entries(leaders).flatMap(([label, leader]) =>
-    leader ? describeBatch(recording, leader === repeated ? [leader] : firstAttempts, leader, label) : [],
+    leader && !written.some((keyStep) => keyStep.label === label)
+      ? describeBatch(recording, leader === repeated ? [leader] : firstAttempts, leader, label)
+      : [],
   )
 }
 
@@ -45,9 +47,9 @@ function describeBatch(
   const batch = placements.filter((one) => one.kind === kind && one.assignment.sentStep === sentStep)
   const { job } = mapReduceClusterOf(recording.frame(sentStep)).master
   const headline = explainPlacements(batch, (kind === 'map' ? job?.waitingMaps : job?.waitingReduces)?.length)
-  // The barrier, a failure or a straggler leads to the other placements, and has its own key step. So they wait for
+  // The last map task, a failure or a straggler leads to the other placements, and has its own key step. So they wait for
   // their tasks to arrive.
   const arrival = maxOverItems(batch, ({ assignment }) => assignment.endStep, sentStep)
   const step = kind === 'map' && purpose === 'first' ? sentStep : arrival
-  return headline && step <= recording.length ? [{ step, label, headline, show: { workers: true } }] : []
+  return headline && step <= recording.length ? [{ step, label, headline }] : []
 }

@@ -13,8 +13,8 @@ const SKIP_PHRASES: Readonly<Record<SkipReason, readonly [singular: string, plur
 }
 
 /** Returns the few words that travel with a task. */
-export function formatReasonForWorker({ read, task, worker }: TaskPlacement): string {
-  if (read === undefined) return 'was least busy'
+export function formatReasonForWorker({ read, task, worker, runningTasks }: TaskPlacement): string {
+  if (read === undefined) return runningTasks === 0 ? 'first idle worker' : 'fewest running tasks'
   return {
     local: `${worker} stores split ${task}`,
     newReplica: 'has a new replica',
@@ -82,7 +82,7 @@ export function explainPlacements(all: readonly TaskPlacement[], waiting = 0): S
   const placements = all.filter(({ kind }) => kind === first.kind)
   if (first.previous) return explainRepeatedPlacement(first, first.previous)
   if (first.kind === 'reduce')
-    return say`A reducer ${mark('cannot move to its data')}, because it fetches from every map task. So the master sends ${placements.length + waiting > 1 ? 'each' : 'the'} reducer to the least busy free worker.`
+    return say`A reducer ${mark('cannot move to its data')}, because it fetches from every map task. So ${placements.length + waiting > 1 ? 'each' : 'the'} reducer goes to ${placements.every(({ runningTasks }) => runningTasks === 0) ? 'the first idle worker' : 'the free worker with the fewest running tasks'}.`
   if (placements.length === 1) return explainMapPlacement(first)
   const remote = placements.filter(isRemoteRead)
   const local = placements.length - remote.length

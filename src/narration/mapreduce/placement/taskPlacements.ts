@@ -3,6 +3,7 @@ import type { Recording } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import {
+  attemptIdFromHdfsClientId,
   findTaskOfJob,
   formatAttemptId,
   type InputSplit,
@@ -35,6 +36,8 @@ export interface TaskPlacement {
   readonly read: 'local' | 'newReplica' | 'sameRack' | 'remote' | undefined
   /** Whether HDFS has copied the split since the job began. The master does not learn of such replicas. */
   readonly hasNewReplicas: boolean
+  /** The number of tasks that the worker was running when the master chose it. */
+  readonly runningTasks: number
   /** For a read that is not local, the workers with a replica. */
   readonly skipped: readonly { readonly worker: string; readonly reason: SkipReason }[]
 }
@@ -68,6 +71,7 @@ function describeAssignment(
   const older = attempts.slice(earlier, message.attempt)
   const split = message.kind === 'assignMap' && attempt.locality !== 'node' ? message.split : undefined
   const hosts = split?.hosts ?? []
+  const tracked = after.workers[attempt.worker]
   const newReplicas = split
     ? listReplicas(recording.frame(assignment.sentStep), split).filter((name) => !hosts.includes(name))
     : []
@@ -82,6 +86,7 @@ function describeAssignment(
     previous: older.findLast(({ state }) => state !== 'killed') ?? older.at(-1),
     read: newReplicas.includes(attempt.worker) ? 'newReplica' : classifyRead(after, attempt),
     hasNewReplicas: newReplicas.length > 0,
+    runningTasks: listEarlierAttempts(job, id, [...(tracked?.maps ?? []), ...(tracked?.reduces ?? [])]).length,
     skipped: hosts.map((worker) => ({ worker, reason: findSkipReason(after, job, id, worker) })),
   }
 }
@@ -115,10 +120,28 @@ function findSkipReason(
 ): SkipReason {
   const tracked = workers[host]
   if (!tracked?.alive) return 'dead'
-  // One step can place many tasks. Operations are numbered in order, so this leaves out the later ones.
+  return listEarlierAttempts(job, id, tracked.maps).length >= tracked.slots ? 'busy' : 'tried'
+}
+
+/** One step can place many tasks. Operations are numbered in order, so this leaves out those placed after `id`. */
+function listEarlierAttempts(job: MapReduceJob, id: TaskAttemptId, running: readonly TaskAttemptId[]) {
   const operationOf = (attempt: TaskAttemptId) => findAttempt(job, attempt)?.operation ?? 0
-  const earlier = tracked.maps.filter((other) => operationOf(other) < operationOf(id))
-  return earlier.length >= tracked.slots ? 'busy' : 'tried'
+  return running.filter((other) => operationOf(other) < operationOf(id))
+}
+
+/** Returns the worker whose replica a map attempt reads, or undefined if no replica has reached the attempt. */
+export function findWorkerServingSplit({ messages }: Recording<MapReduceState>, placement: TaskPlacement) {
+  if (!isRemoteRead(placement)) return placement.worker
+  const reply = messages.find((record) => {
+    const message = record.message as MapReduceMessage
+    return (
+      record.id > placement.assignment.id &&
+      message.kind === 'data' &&
+      message.data !== null &&
+      attemptIdFromHdfsClientId(message.reader) === placement.id
+    )
+  })
+  return reply && String(reply.from)
 }
 
 /** Counts the map tasks of a job whose latest attempt was placed beside its split. */

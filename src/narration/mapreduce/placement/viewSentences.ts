@@ -33,13 +33,10 @@ export function describeSelectedViewOfJob(
   const placed = listTaskPlacements(recording as Recording<MapReduceState>).filter(
     ({ assignment }) => assignment.sentStep === cursor,
   )
-  if (view === 'workers' && placed[0]?.kind === 'reduce' && last.milestone?.kind === 'mapsDone')
-    return say`Every map task is done, and its output is on its worker’s disk. So the master now ${mark('places the reducers')}.`
   if (view === 'workers' && placed.length > 0)
     return explainPlacements(placed, (placed[0]?.kind === 'map' ? job.waitingMaps : job.waitingReduces).length)
   if (view === 'workers') return describeMachines(job)
-  if (view === 'schedule') return describeSchedule(job)
-  return view === 'dataFlow' && ofKeyStep.workers ? describeDataFlow(job) : undefined
+  return view === 'schedule' ? describeSchedule(job) : undefined
 }
 
 const listRunningWorkers = (tasks: readonly MapReduceTask[]): string[] =>
@@ -78,11 +75,6 @@ function describeSchedule({ phase, maps, reduces, mapsDone }: MapReduceJob): Sen
   if (phase === 'splitting')
     return say`Each row is a worker, and ${mark('time runs from left to right')}. No task has started yet.`
   if (mapsDone < maps.length || !hasStarted(reduces))
-    return say`Each bar is one task on one worker. At this moment, ${mark(formatProgress(maps, 'map task'))}${!hasStarted(reduces) && reduces.length > 0 ? ', and reduce must wait for the last map task' : ''}.`
-  return say`${hasFetchedAll(reduces) ? 'The shuffle is over, and the job will end with its slowest reducer' : 'The map phase ended at the barrier, with its slowest task'}. At this moment, ${mark(formatProgress(reduces, 'reducer'))}.`
+    return say`Each bar is one task on one worker. At this moment, ${mark(formatProgress(maps, 'map task'))}${!hasStarted(reduces) && reduces.length > 0 ? ', and the reduce calls must wait for the last map task' : ''}.`
+  return say`${hasFetchedAll(reduces) ? 'The shuffle is over, and the job will end with its slowest reducer' : 'The map phase ended with its slowest task'}. At this moment, ${mark(formatProgress(reduces, 'reducer'))}.`
 }
-
-const describeDataFlow = ({ maps, reduces }: MapReduceJob): Sentence =>
-  hasStarted(reduces)
-    ? say`Each reducer is ${mark('responsible for its own keys')}, so it must fetch the pairs with those keys from every map task.`
-    : say`${mark('Each split gets its own map task')}, so the job has ${count(maps.length, 'map task')}. No task needs the result of another.`

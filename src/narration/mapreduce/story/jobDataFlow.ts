@@ -105,7 +105,6 @@ export function measureLocalReads(run: FinishedJobRun): JobValue[] {
       mechanism: remote
         ? say`the master placed map task ${task} on ${nodeInSentence(remote.worker)}, which had no replica of split ${task}`
         : ['the master found a free slot beside a replica of every split'],
-      show: { workers: true },
     }
   }
   // A user's fault moves a task only by chance, which is not worth a conclusion.

@@ -40,12 +40,15 @@ export function chooseKeyStepsOfJob(run: FinishedJobRun): StoryStep[] {
     : straggler
       ? [straggler]
       : followKeyThroughJob(run)
+  const barrier = firstOf('shuffleDone')
   const chosen = [
     ...filterByKind(milestones, 'workerFailed').slice(-2),
     ...filterByKind(milestones, 'backupTask').slice(0, 2),
     ...['mapsDoneAgain', 'jobFailed', 'rerunJob'].flatMap(firstOf),
-    ...(ends.length > 0 && phases.length > 0 ? [] : firstOf('mapsDone')),
-    ...(phases.length > 0 ? [] : firstOf('shuffleDone')),
+    ...firstOf('mapsDone').filter(
+      ({ step }) => barrier.length === 0 || listMapTasksLostUnnoticed(run, step).length > 0,
+    ),
+    ...(ends.length > 0 && phases.length > 0 ? [] : barrier),
     ...ends.filter((_, i) => (ends.length - 1 - i) % stride === 0),
   ]
   const submission = run.recording.steps.find(
@@ -178,8 +181,7 @@ function describeMilestone(
         dead.length === 0
           ? say`The master learns that ${nodeInSentence(name)} ${mark('has restarted')} and lost its work${tasks && `, so it must run ${tasks} again`}.`
           : say`The master misses heartbeats, because ${silences}. It ${mark(`marks ${formatTruncatedList(dead)} dead`)}${tasks ? ` and must run ${tasks} again${reason}` : ' and assigns no more tasks there'}.`
-      // A worker without a task appears only in the row of nodes.
-      return { ...at(headline), ...(!tasks && { show: { nodes: true } }) }
+      return at(headline)
     }
     case 'backupTask': {
       const { job } = mapReduceClusterOf(run.recording.frame(step)).master
@@ -209,17 +211,17 @@ function describeMilestone(
       const headline =
         lost.length > 0
           ? say`The master ${mark('believes that every map task is done')}. It does not know yet that the output of ${formatAllTasks(idsOfItems(lost))} is lost.`
-          : say`${mark('Every map task is done')}. Reduce had to wait for this barrier, because any map task could emit another value for a key.`
-      return {
-        ...at(headline, 'Barrier'),
-        subjects: { parts: [...lost.flatMap(({ task }) => partsOfMapTask(task)), 'barrier'] },
-      }
+          : say`${mark('Every map task is done')}, so the job will emit no further pairs.`
+      return { ...at(headline), subjects: { parts: lost.flatMap(({ task }) => partsOfMapTask(task)) } }
     }
     case 'shuffleDone':
-      return at(
-        say`${mark('The shuffle is complete')}, so each reducer has all values of its keys and can call reduce.`,
-        'Shuffle',
-      )
+      return {
+        ...at(
+          say`A reducer may fetch while map tasks still run. Only ${mark('its reduce calls wait at the barrier')}, until it has the output of every map task.`,
+          'Barrier',
+        ),
+        subjects: { parts: ['barrier'] },
+      }
     default: {
       const { job, keys } = summarizeJobRun({ ...run, end: run.recording.frame(step) })
       const example = formatExampleOfOutput(keys[0])

@@ -1,10 +1,8 @@
 // The values that say whether a job has succeeded, and when.
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
-import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { isViolation } from '../../../engine/run/violations.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { listJobWarnings, mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
-import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
 import { listHdfsFileRequests } from '../../hdfs/story/fileRequests.ts'
 import { measureHdfsRequests } from '../../hdfs/story/requestOutcomes.ts'
@@ -21,11 +19,7 @@ import { explainBlockedJob, explainFailureOfJob, findFailureOfJob } from './jobF
 import { measureOutputOfJob } from './jobOutputAccess.ts'
 import { explainTimeOfJob } from './jobRecovery.ts'
 import { describeJobResult, describeNumericText, describeWrongOutput, type JobStatement } from './jobResult.ts'
-import { explainStragglerOfJob } from './jobStraggler.ts'
 import { type FinishedJobRun, type JobValue, summarizeJobRun } from './jobSummary.ts'
-
-/** The schedule of a job with more attempts or workers has no space for labels. */
-const MAX_SCHEDULE_SIZE = { tasks: 12, workers: 8 }
 
 export function measureOutcomeOfJob(run: FinishedJobRun): StoryValue<FinishedJobRun>[] {
   const { isDone, job, wasted } = summarizeJobRun(run)
@@ -154,27 +148,10 @@ function measureTime(run: FinishedJobRun): JobValue {
       const comparison = formatInsteadOfJobEnd(run, causes)
       const outcome = `${describeSuccess(run)} after ${time}${comparison}`
       if (causes.length > 0 || comparison) {
-        const show = causes.length > 0 && needsSchedule(run) ? { schedule: true } : undefined
-        return { kind: 'jobDone', outcome, mechanism: explainTimeOfJob(run, causes), show }
+        return { kind: 'jobDone', outcome, mechanism: explainTimeOfJob(run, causes) }
       }
       const result = describeJobResult(run, 'It')
       return { ...result, kind: 'jobDone', outcome: `${outcome}. ${result.outcome}` }
     },
   }
-}
-
-/**
- * Whether the job has waited for a straggler, or the user has made tasks of a small job run again with crashes. The
- * finished columns look the same however long the job took, so only the schedule shows the waiting.
- */
-function needsSchedule(run: FinishedJobRun): boolean {
-  const { job, workers, wasted } = summarizeJobRun(run)
-  const [now, before] = [run.scenario.config, run.originalScenario?.config]
-  if (run.changes.length === 0) return explainStragglerOfJob(run) !== undefined
-  // The author of a program needs to see that its output has survived the crash.
-  if (prerecordedJobOf(now) || !areEqualAsJson(now.job, before?.job ?? 'wordcount')) return false
-  if (!job || job.chain || findLastStepWithMilestone(run, 'rerunJob')) return false
-  if (job.maps.length + job.reduces.length > MAX_SCHEDULE_SIZE.tasks || workers.length > MAX_SCHEDULE_SIZE.workers)
-    return false
-  return run.changes.every(({ step }) => step.kind === 'crash' && wasted.some(({ worker }) => worker === step.node))
 }

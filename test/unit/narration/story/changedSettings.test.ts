@@ -40,9 +40,10 @@ test('the suggested lookup uses the routing of the path that it asks about', () 
   expect(suggestion.actions).toEqual([{ do: 'crash', node: 14 }, lookup])
 })
 
-test('a job that waits for a straggler ends on its schedule', () => {
+test('a job that waits for a straggler ends in the same view', () => {
   const changed = changeLesson('mapreduce-slow-worker', { config: { speculative: false } })
-  expect(changed.show).toEqual({ schedule: true })
+  expect(changed.conclusion).toContain('instead of')
+  expect(changed.show).toBeUndefined()
 })
 
 test('the outcome marks the word that it explains', () => {

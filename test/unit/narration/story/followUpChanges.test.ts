@@ -116,7 +116,7 @@ test('after an added agent, Continue stops while the shares can still be compare
 })
 
 test('a repeated map task explains the reducer that has already finished', { tags: ['slow'] }, () => {
-  const { step } = changeLesson('mapreduce-word-count').keySteps.find(({ label }) => label === 'Barrier')
+  const { step } = changeLesson('mapreduce-word-count').keySteps.find(({ label }) => label === 'Reducers')
   const { keySteps } = changeLesson('mapreduce-word-count', { actions: [{ do: 'crash', node: 'w1', at_step: step }] })
   expect(keySteps.findLast(({ label }) => label === 'Map').headline).toContain(
     'Reducer 1 had already fetched the earlier output and is done',

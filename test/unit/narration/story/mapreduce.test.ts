@@ -39,9 +39,9 @@ test('a user’s text keeps the phases of word count and follows its most instru
     'Placement',
     'Map',
     'Combine',
-    'Barrier',
     'Reducers',
     'Shuffle',
+    'Barrier',
     'Reduce',
     'Outcome',
   ])
@@ -224,8 +224,10 @@ test('only a crashed worker is marked with a cross', { tags: ['slow'] }, () => {
   for (const { step } of recording.milestones) {
     const frame = recording.frame(step)
     const { maps, reduces } = buildJobViewModel(frame, scenario.config)
-    for (const { text } of [...maps, ...reduces].flatMap((task) => notesAboutWorkers(task, undefined)))
-      if (text.endsWith('✕')) expect(frame.status(text.split(' ')[0])).toBe('crashed')
+    for (const { text, shortText = text } of [...maps, ...reduces].flatMap((task) =>
+      notesAboutWorkers(task, undefined),
+    ))
+      if (shortText.endsWith('✕')) expect(frame.status(shortText.split(' ')[0])).toBe('crashed')
   }
 })
 

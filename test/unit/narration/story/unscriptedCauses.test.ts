@@ -19,9 +19,11 @@ test('a ring with several gaps names the node before each gap', () => {
   )
 })
 
-test('the barrier does not call map tasks done whose workers have crashed', () => {
+test('a key step does not call map tasks done whose workers have crashed', () => {
   const config = { workers: 3 }
-  const { step } = changeLesson('mapreduce-word-count', { config }).keySteps.find(({ label }) => label === 'Barrier')
+  const { step } = changeLesson('mapreduce-word-count', { config }).run.recording.milestones.find(
+    ({ kind }) => kind === 'mapsDone',
+  )
   const headlines = headlinesOf(
     changeLesson('mapreduce-word-count', { config, actions: crashAll(['w1', 'w2', 'w3'], step - 1) }),
   )
@@ -29,9 +31,11 @@ test('the barrier does not call map tasks done whose workers have crashed', () =
   expect(headlines).toMatch(/because 3 workers crashed.*map tasks 0, 1, 2 and 3/)
 })
 
-test('the barrier does not call a map task done whose worker has restarted', () => {
+test('a key step does not call a map task done whose worker has restarted', () => {
   const config = { workers: 3 }
-  const { step } = changeLesson('mapreduce-word-count', { config }).keySteps.find(({ label }) => label === 'Barrier')
+  const { step } = changeLesson('mapreduce-word-count', { config }).run.recording.milestones.find(
+    ({ kind }) => kind === 'mapsDone',
+  )
   const actions = [...crashAll(['w2'], step - 1), { do: 'recover', node: 'w2', at_step: step }]
   expect(headlinesOf(changeLesson('mapreduce-word-count', { config, actions }))).toContain('map task 1 is lost')
 })

@@ -1,14 +1,13 @@
-import { estimateTextWidth, truncateTextToWidth } from '../../../../scene/graphics/fitText.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { TONES } from '../../../../scene/graphics/tones.ts'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
-import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { jobBoxPadding } from '../../layout/text/boxText.ts'
-import { bodyOfSplitBox, layOutSplitText } from '../../layout/text/splitText.ts'
+import { layOutSplitText } from '../../layout/text/splitText.ts'
 import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
 import styles from './boxes.module.css'
-import { JOB_TITLE_TEXT, JobBox, type JobBoxNote, type JobBoxProps, JobBoxTitle, QUIET_JOB_TEXT } from './boxParts.tsx'
+import { JOB_TITLE_TEXT, JobBox, type JobBoxNote, type JobBoxProps, QUIET_JOB_TEXT } from './boxParts.tsx'
 
 /** The title keeps this distance from the right edge, where the box has a slanted corner. */
 const CORNER_MARGIN = 4
@@ -18,7 +17,7 @@ export function chooseSplitTitles({ layout, viewModel: { splits, shape } }: JobF
   const { isOpen, width: columnWidth } = layout.columns.split
   const box = { x: 0, y: 0, width: columnWidth - CORNER_MARGIN, height: 0 }
   const { size } = isOpen ? JOB_TITLE_TEXT : QUIET_JOB_TEXT
-  const fits = (title: string) => estimateTextWidth(title, size) <= box.width - 1.5 * jobBoxPadding(box)
+  const fits = (title: string) => estimateTextWidth(title, size) <= box.width - 2 * jobBoxPadding(box)
   // The user's code may treat each input file differently, so a narrow split prefers the file's name to its number.
   const hasSeveralFiles = (shape.own ?? shape.recorded) !== undefined && splits[0]?.file !== splits.at(-1)?.file
   const forms = [
@@ -39,25 +38,25 @@ export function InputSplitBox({ split, title, ...props }: JobBoxProps & { split:
   const [end] = borrowed
   const isTaskActive = drawing.active.has(`map ${index}`)
   const isBorrowing = isTaskActive && viewModel.maps[index]?.pairs === undefined
-  const locationWidth = bodyOfSplitBox(box, layout).width * 0.7
-  const location = truncateTextToWidth(formatSplitLocation(split), locationWidth, JOB_TEXT_SIZE)
-  const notes: JobBoxNote[] = (layout.showsHosts && isOpen) || !isStored ? [{ text: location, tone: 'faint' }] : []
+  const { splitWorker } = drawing.hosts[index] ?? {}
+  const others = hosts.filter((host) => host !== splitWorker)
+  const isWorkerNamed =
+    isStored && splitWorker !== undefined && layout.workerLabels.map.top + layout.workerLabels.map.left > 0
+  const location = isWorkerNamed ? `also on ${others.join(', ')}` : formatSplitLocation(split)
+  const hasLocation = !isStored || (isOpen && (others.length > 0 || !isWorkerNamed))
+  const notes: JobBoxNote[] = hasLocation
+    ? [{ text: location, ...(!isStored && { shortText: 'missing' }), tone: 'faint' }]
+    : []
   const missingLook = lostHosts.length > 0 ? 'lost' : 'future'
   return (
     <JobBox
       {...props}
       isFile
+      heading={{ names: [title], notes, isQuiet: !isOpen }}
       look={!isStored ? missingLook : isOpen ? 'open' : 'folded'}
       data-split={index}
       data-stored={isStored}
     >
-      <JobBoxTitle
-        box={{ ...box, width: box.width - CORNER_MARGIN }}
-        layout={layout}
-        names={[title]}
-        notes={notes}
-        isQuiet={!isOpen}
-      />
       {isTaskActive &&
         skipped.map(({ x, y, width, height }) => (
           <rect key={`${x} ${y}`} fill={TONES.changed.tint} {...{ x, y, width, height }} />

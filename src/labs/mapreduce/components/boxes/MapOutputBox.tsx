@@ -4,9 +4,9 @@ import { bodyOfJobBox, layOutTokensInBody } from '../../layout/text/boxText.ts'
 import { createTokenForPair } from '../../layout/text/flowTokens.ts'
 import { colorVariantOfReducer } from '../shapes.tsx'
 import styles from './boxes.module.css'
-import { JobBox, JobBoxTitle, lookOfTask, PlaceholderLabel, placeholderInCell } from './boxParts.tsx'
+import { JobBox, lookOfTask, PlaceholderLabel, placeholderInCell } from './boxParts.tsx'
 import { MapTaskActivity } from './MapTaskActivity.tsx'
-import { type MapTaskBoxProps, MapTaskTitle, PairCountTitle } from './MapTaskBox.tsx'
+import { headingOfMapTask, headingOfPairCount, type MapTaskBoxProps } from './MapTaskBox.tsx'
 
 /** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
 export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
@@ -29,20 +29,19 @@ export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
     : layout.focus === 'output' && !layout.showsAllPhases
       ? 'folded'
       : 'open'
+  const heading = isInShuffle
+    ? headingOfMapTask(map, drawing)
+    : partitions
+      ? headingOfPairCount(sumOfField(partitions, 'records'), 'on the local disk')
+      : { names: ['The output is lost', 'Lost'] }
   return (
-    <JobBox {...props} look={isLost ? 'lost' : filledLook} data-partitions={index} data-node={partitions && map.worker}>
-      {isInShuffle ? (
-        <MapTaskTitle map={map} box={box} layout={layout} />
-      ) : partitions ? (
-        <PairCountTitle
-          count={sumOfField(partitions, 'records')}
-          box={box}
-          layout={layout}
-          note={layout.showsHosts ? `on the disk of ${map.worker}` : undefined}
-        />
-      ) : (
-        <JobBoxTitle box={box} layout={layout} names={['The output is lost', 'Lost']} />
-      )}
+    <JobBox
+      {...props}
+      heading={heading}
+      look={isLost ? 'lost' : filledLook}
+      data-partitions={index}
+      data-node={partitions && map.worker}
+    >
       {partitions &&
         partitionRows[index]?.map(({ reducer, tokens }) => (
           <g
@@ -69,18 +68,21 @@ export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: Ma
   const { layout, viewModel } = props.drawing
   const box = partitions ? props.box : placeholderInCell(props.box)
   return (
-    <JobBox {...props} box={box} look={partitions ? 'folded' : 'future'} data-node={partitions && worker}>
+    <JobBox
+      {...props}
+      box={box}
+      heading={partitions && headingOfPairCount(sumOfField(partitions, 'records'))}
+      look={partitions ? 'folded' : 'future'}
+      data-node={partitions && worker}
+    >
       {!partitions && <PlaceholderLabel box={box} text={viewModel.shape.combiner ? 'combine' : 'partition'} />}
       {partitions && (
-        <>
-          <PairCountTitle count={sumOfField(partitions, 'records')} box={box} layout={layout} />
-          <PairDots
-            keys={partitions.flatMap(({ pairs }) => pairs.map(([key]) => key))}
-            area={bodyOfJobBox(box, layout)}
-            count={sumOfField(partitions, 'records')}
-            drawing={props.drawing}
-          />
-        </>
+        <PairDots
+          keys={partitions.flatMap(({ pairs }) => pairs.map(([key]) => key))}
+          area={bodyOfJobBox(box, layout)}
+          count={sumOfField(partitions, 'records')}
+          drawing={props.drawing}
+        />
       )}
     </JobBox>
   )

@@ -53,11 +53,11 @@ function describeActivity(map: MapTaskViewModel, { splits, job }: JobViewModel):
   const { hosts = [], lostHosts = [] } = splits[index] ?? {}
   if (map.status === 'waiting' && hosts.length === 0 && lostHosts.length > 0)
     return `Split ${index} was only on ${formatTruncatedList(lostHosts)}.`
-  if (map.status === 'waiting') return job?.phase === 'failed' ? 'The job has failed.' : 'Waiting for a worker'
+  if (map.status === 'waiting') return job?.phase === 'failed' ? 'The job has failed.' : 'Waiting for a free slot'
   if (map.lineOf !== undefined) return `Map task ${map.lineOf} reads this text.`
   if (map.pairs === 0) return 'No pairs'
   const isLocal = hosts.includes(worker)
-  if (activity === 'starting') return isLocal ? `Starting on ${worker}, which stores split ${index}` : 'Starting'
+  if (activity === 'starting') return `Starts on ${worker}, which ${isLocal ? 'stores' : 'must fetch'} split ${index}`
   if (activity === 'reading') return `Reading split ${index} ${isLocal ? 'from the local disk' : 'over the network'}`
   return activity === 'mapping' ? 'Running map' : ''
 }

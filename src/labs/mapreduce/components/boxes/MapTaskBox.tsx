@@ -1,15 +1,16 @@
 import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
-import type { JobLayout } from '../../layout/jobLayout.ts'
+import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
+import { curveFromWordToPair, findOriginsOfPairs } from '../../layout/pairOrigins.ts'
 import { bodyOfJobBox, layOutTokensInBody, tokensOfEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import {
   JobBox,
+  type JobBoxHeading,
   type JobBoxProps,
-  JobBoxTitle,
   lookOfTask,
   notesAboutWorkers,
   PlaceholderLabel,
@@ -21,8 +22,8 @@ export type MapTaskBoxProps = JobBoxProps & { map: MapTaskViewModel }
 
 /** Draws a map task with the pairs that it emits. */
 export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
-  const { box } = props
-  const { layout } = props.drawing
+  const { box, drawing } = props
+  const { layout } = drawing
   const { index, status, worker, pairs, emission } = map
   const { isOpen } = layout.columns.map
   const look = lookOfTask(map)
@@ -44,9 +45,16 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
   const label = isSummary && look === 'again' ? describeRepeatedTask(map) : undefined
   const labelHeight = label ? 1.4 * JOB_TEXT_SIZE : 0
   const body = bodyOfJobBox({ ...box, height: box.height - labelHeight }, layout)
+  const tokens = isOpen ? findOriginsOfPairs(layOutTokensInBody(tokensOfEmittedPairs(map), body), index, drawing) : []
+  const example =
+    props.active && map.partitions === undefined
+      ? tokens.findLast(({ keys, word }) => word && keys[0] === drawing.markedKey)
+      : undefined
+  const summary = isSummary && (!label || body.height >= 0) ? headingOfPairCount(pairs) : undefined
   return (
     <JobBox
       {...props}
+      heading={isSummary ? summary : headingOfMapTask(map, drawing)}
       look={isSummary && look === 'open' ? 'folded' : look}
       data-task={`m${index}`}
       data-standing={status}
@@ -62,13 +70,17 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
           text={label}
         />
       )}
-      {isSummary ? (
-        (!label || body.height >= 0) && <PairCountTitle count={pairs} box={box} layout={layout} />
-      ) : (
-        <MapTaskTitle map={map} box={box} layout={layout} />
+      {example?.word && (
+        <FigureArrow
+          path={curveFromWordToPair(example.word, example)}
+          tone="key"
+          line="dotted"
+          pointerEvents="none"
+          data-emits={example.keys[0]}
+        />
       )}
       {isOpen ? (
-        <ClickableWords words={layOutTokensInBody(tokensOfEmittedPairs(map), body)} />
+        <ClickableWords words={tokens} />
       ) : (
         <PairDots
           keys={emission?.lines.flat().map(([key]) => key) ?? []}
@@ -89,28 +101,21 @@ function describeRepeatedTask({ again, attemptNumber }: MapTaskViewModel): strin
   return again ? `attempt ${attemptNumber}` : 'backup'
 }
 
-export function MapTaskTitle({ map, box, layout }: { map: MapTaskViewModel; box: PixelRect; layout: JobLayout }) {
-  return (
-    <JobBoxTitle
-      box={box}
-      layout={layout}
-      names={[`Map task ${map.index}`, `Map ${map.index}`]}
-      notes={notesAboutWorkers(map, map.backup)}
-      isQuiet={map.worker === undefined}
-    />
-  )
+export function headingOfMapTask(map: MapTaskViewModel, { hosts, layout }: JobFigureAtStep): JobBoxHeading {
+  const { read } = hosts[map.index] ?? {}
+  const { top, left } = layout.workerLabels.map
+  const notes = notesAboutWorkers(map, map.backup, top + left > 0)
+  if (read && layout.focus !== 'shuffle' && notes.every(({ tone }) => tone === 'faint'))
+    notes.push({ text: `${read} read`, shortText: read, tone: 'faint' })
+  return {
+    names: [`Map task ${map.index}`, `Map ${map.index}`],
+    notes,
+    isQuiet: map.worker === undefined,
+  }
 }
 
-interface PairCountTitleProps {
-  count: number
-  box: PixelRect
-  layout: JobLayout
-  note?: string | undefined
-}
-
-export function PairCountTitle({ count, box, layout, note }: PairCountTitleProps) {
-  const names = [formatCountWithSeparators(count, 'pair'), formatWithSeparators(count)]
-  return (
-    <JobBoxTitle box={box} layout={layout} names={names} notes={note ? [{ text: note, tone: 'faint' }] : []} isQuiet />
-  )
-}
+export const headingOfPairCount = (count: number, note?: string): JobBoxHeading => ({
+  names: [formatCountWithSeparators(count, 'pair'), formatWithSeparators(count)],
+  notes: note ? [{ text: note, tone: 'faint' }] : [],
+  isQuiet: true,
+})

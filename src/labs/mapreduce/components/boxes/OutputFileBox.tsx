@@ -5,14 +5,7 @@ import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import styles from './boxes.module.css'
-import {
-  JobBox,
-  type JobBoxProps,
-  JobBoxTitle,
-  PlaceholderLabel,
-  placeholderInCell,
-  WrappedBoxText,
-} from './boxParts.tsx'
+import { JobBox, type JobBoxProps, PlaceholderLabel, placeholderInCell, WrappedBoxText } from './boxParts.tsx'
 
 const STATUS_LABELS = { none: '', writing: 'Writing', gone: 'No live replica' } as const
 
@@ -29,15 +22,12 @@ export function OutputFileBox({ output, box: cell, ...props }: JobBoxProps & { o
       {...props}
       box={box}
       isFile
+      heading={status === 'none' ? undefined : { names: [`File ${index}`], isQuiet: !isStored }}
       look={isStored ? 'open' : status === 'gone' ? 'lost' : 'future'}
       data-output={index}
       data-standing={status}
     >
-      {status === 'none' ? (
-        <PlaceholderLabel box={box} text={`File ${index}`} />
-      ) : (
-        <JobBoxTitle box={box} layout={layout} names={[`File ${index}`]} isQuiet={!isStored} />
-      )}
+      {status === 'none' && <PlaceholderLabel box={box} text={`File ${index}`} />}
       {list?.rows.map(({ row: [key], tokens, y, height }, i) => (
         <g key={i} data-line={key}>
           {key === markedKey && (

@@ -2,23 +2,21 @@ import { sum } from 'd3-array'
 import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
-import { type PixelRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { TONES } from '../../../../scene/graphics/tones.ts'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { ClickableWords, MarkedKeyDiamond } from '../../follow-word/ClickableWords.tsx'
 import { findJobFigureBox, JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { layOutReduceResult, layOutReducerRows } from '../../layout/keyRows.ts'
-import { bodyOfJobBox, jobBoxPadding } from '../../layout/text/boxText.ts'
+import { bodyOfJobBox } from '../../layout/text/boxText.ts'
 import { type ReduceTaskViewModel, reducerRowContainsKey } from '../../model/reduceTasks.ts'
-import { colorVariantOfReducer, svgFillForReducer } from '../shapes.tsx'
+import { colorVariantOfReducer } from '../shapes.tsx'
 import styles from './boxes.module.css'
 import {
   JOB_LEADER_LINE,
   JobBox,
   type JobBoxNote,
   type JobBoxProps,
-  JobBoxTitle,
-  jobBoxTitleCenterY,
   lookOfTask,
   notesAboutWorkers,
   placeholderInCell,
@@ -32,15 +30,21 @@ type ReduceTaskBoxProps = JobBoxProps & { reduce: ReduceTaskViewModel }
 export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProps & { showsLoad: boolean }) {
   const { box, drawing } = props
   const { layout } = drawing
-  const { focus, hasNodes } = layout
+  const { focus, workerLabels } = layout
   const { index, status, worker, shortKeys } = reduce
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
   const task = status === 'done' ? { ...reduce, down: false, backup: undefined } : reduce
-  const workerNotes = notesAboutWorkers(task, task.backup?.worker).filter(({ tone }) => hasNodes || tone !== 'faint')
+  const workerNotes = notesAboutWorkers(task, task.backup?.worker, workerLabels.reduce.top > 0)
+  const frame = drawing.workers.find(({ holds, indices }) => holds === 'reduce' && indices[0] === index)
+  // A frame without a line for its label leaves the reason to the title.
+  const reason = frame?.isJustChosen && frame.label.top === 0 ? frame.note.at(-1) : undefined
+  if (reason && !task.down && !task.again)
+    workerNotes[0] = { text: `${worker}: ${reason}`, shortText: `${worker}`, tone: 'changed' }
   const load = sum(reduce.rows, ({ values }) => values.length)
   const loadNotes: JobBoxNote[] = showsLoad && load > 0 ? [{ text: formatCount(load, 'pair'), tone: 'strong' }] : []
   const isOpen = focus === 'shuffle' || focus === 'output'
-  const swatch = rectCenteredAt({ x: box.x + jobBoxPadding(box) + 7, y: jobBoxTitleCenterY(box, layout) }, 14)
+  const keyNote: JobBoxNote = { text: reduce.keys, shortText: shortKeys, tone: 'faint' }
+  const state = workerNotes.map(({ text }) => text).join(' · ') || (worker ? '' : 'has no worker yet')
   const fitsKeys = estimateTextWidth(reduce.keys, JOB_TEXT_SIZE) <= bodyOfJobBox(box, layout).width + 4
   const resultBox = findJobFigureBox(layout, 'result', index)
   return (
@@ -48,30 +52,22 @@ export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProp
       {resultBox && <ReduceFunctionBox {...props} reduce={reduce} box={resultBox} active={false} />}
       <JobBox
         {...props}
+        heading={{
+          names: [`Reducer ${index}`, `r${index}`],
+          notes: isOpen ? [...workerNotes, ...loadNotes, ...(reason ? [] : [keyNote])] : [],
+          isQuiet: worker === undefined,
+        }}
         look={lookOfTask(task)}
         reducer={index}
         data-task={`r${index}`}
         data-standing={status}
         data-node={worker}
       >
-        <rect {...swatch} rx={4} fill={svgFillForReducer(index)} />
-        <JobBoxTitle
-          box={box}
-          layout={layout}
-          names={[`Reducer ${index}`, `r${index}`]}
-          notes={
-            isOpen ? [...workerNotes, ...loadNotes, { text: reduce.keys, shortText: shortKeys, tone: 'faint' }] : []
-          }
-          indent={22}
-          isQuiet={!isOpen}
-        />
         {isOpen ? (
           <ReducerKeyRows {...props} reduce={reduce} resultBox={resultBox} />
         ) : (
           <WrappedBoxText
-            text={[fitsKeys ? reduce.keys : shortKeys, workerNotes.map(({ text }) => text).join(' · ')]
-              .join('\n')
-              .trim()}
+            text={[fitsKeys ? reduce.keys : shortKeys, state].join('\n').trim()}
             box={box}
             layout={layout}
           />

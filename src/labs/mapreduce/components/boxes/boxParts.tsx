@@ -1,8 +1,9 @@
-import { sum } from 'd3-array'
 import type { ComponentProps } from 'react'
-import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
+import { CARD_DENSITIES } from '../../../../scene/graphics/cardLayout.ts'
+import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.ts'
 import { type PixelRect, rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
 import { paintLine, TONES, type Tone } from '../../../../scene/graphics/tones.ts'
+import { FigureCard } from '../../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../../ui/marks/LabeledBox.tsx'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
@@ -10,7 +11,7 @@ import type { JobLayout } from '../../layout/jobLayout.ts'
 import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { bodyOfJobBox, jobBoxPadding } from '../../layout/text/boxText.ts'
 import { isTaskPending, type TaskPlacementAndRetryStatus } from '../../model/attempts.ts'
-import { documentOutlinePath, toneOfReducer } from '../shapes.tsx'
+import { documentOutlinePath, svgFillForReducer, toneOfReducer } from '../shapes.tsx'
 import styles from './boxes.module.css'
 
 /** The props that the boxes in all columns share. */
@@ -38,37 +39,70 @@ export const JOB_TITLE_TEXT = { size: 14, tone: 'strong', weight: 650 } as const
 /** The dotted line that leads the eye from one item of a row to the next. */
 export const JOB_LEADER_LINE = { ...paintLine('faint', 2), strokeDasharray: '0.1 6', strokeLinecap: 'round' } as const
 
+/** A short text at the right end of a box's title. */
+export interface JobBoxNote {
+  readonly text: string
+  /** Replaces `text` if the notes do not fit. */
+  readonly shortText?: string
+  readonly tone: Tone
+}
+
+export interface JobBoxHeading {
+  /** The first of these names that fits is drawn. */
+  readonly names: readonly string[]
+  /** The notes are drawn as far as they fit. */
+  readonly notes?: readonly JobBoxNote[]
+  readonly isQuiet?: boolean
+}
+
 interface JobBoxFrameProps extends JobBoxProps, ComponentProps<'g'> {
+  heading?: JobBoxHeading | undefined
   look: JobBoxLook
   isFile?: boolean
   /** The reducer whose color the outline has. */
   reducer?: number
 }
 
-/** Draws the outline of a box around its content. */
-export function JobBox({
-  box,
-  drawing: { layout },
-  active,
-  look,
-  isFile,
-  reducer,
-  children,
-  ...attributes
-}: JobBoxFrameProps) {
+/** Lists the texts that a card can show for some notes, longest first. */
+const listVersionsOfNotes = (notes: readonly JobBoxNote[]): string[] =>
+  notes.flatMap((_, i) => {
+    const shown = notes.slice(0, notes.length - i)
+    return [shown.map(({ text }) => text), shown.map(({ text, shortText = text }) => shortText)].map((texts) =>
+      texts.join(' · '),
+    )
+  })
+
+/** Draws a split, a task or a file as a card. Its content is placed by the job's layout, which aligns all cards. */
+export function JobBox(props: JobBoxFrameProps) {
+  const { box, drawing, active, look, isFile, reducer, heading, children, ...attributes } = props
+  const { layout } = drawing
+  const { names = [], notes = [], isQuiet } = heading ?? {}
   const outline = reducer === undefined ? paintLine('faint', 1) : paintLine(toneOfReducer(reducer), 2)
-  const frame = { className: styles.frame, ...outline, fill: TONES.strong.tint, ...FRAMES[look] }
+  const paint = { ...outline, fill: TONES.strong.tint, strokeDasharray: 'none', ...FRAMES[look] }
+  const frame = { className: styles.frame, ...paint }
+  const padding = jobBoxPadding(box)
+  const titleSize = (isQuiet ? QUIET_JOB_TEXT : JOB_TITLE_TEXT).size
+  // A note about a failure or a backup matters more than the full name.
+  const urgent = notes.findLast(({ tone }) => tone !== 'faint')
+  const titleWidth = box.width - 2 * padding - (reducer === undefined ? 0 : 22)
   return (
     <g className={styles.box} data-look={look} data-active={active} {...attributes}>
-      {isFile ? (
-        <path {...frame} d={documentOutlinePath(box)} />
-      ) : (
-        <rect {...frame} {...box} rx={Math.min(10, box.height / 4)} />
-      )}
-      {/* The key replaces the content when the columns change their widths, so that it fades in afterward. */}
-      <g key={layout.focus} className={styles.content}>
-        {children}
-      </g>
+      {isFile && <path {...frame} d={documentOutlinePath(box)} />}
+      <FigureCard
+        box={box}
+        density={{ ...CARD_DENSITIES[1], padding, titleSize, lineHeight: 1.16 * layout.titleHeight - 1.2 * padding }}
+        status={isQuiet ? 'empty' : 'plain'}
+        frame={isFile ? { display: 'none' } : frame}
+        title={urgent ? names : (firstTextThatFits(names, titleWidth, 1.04 * titleSize) ?? names.slice(-1))}
+        note={listVersionsOfNotes(notes)}
+        noteStyle={urgent && { tone: urgent.tone, weight: 600 }}
+        swatch={reducer === undefined ? undefined : { fill: svgFillForReducer(reducer) }}
+      >
+        {/* The key replaces the content when the columns change their widths, so that it fades in afterward. */}
+        <g key={layout.focus} className={styles.content}>
+          {children}
+        </g>
+      </FigureCard>
     </g>
   )
 }
@@ -82,93 +116,41 @@ export function PlaceholderLabel({ box, text }: { box: PixelRect; text: string }
   return <BoxText box={box} {...QUIET_JOB_TEXT} text={[text]} />
 }
 
-/** A short text at the right end of a box's title. */
-export interface JobBoxNote {
-  readonly text: string
-  /** Replaces `text` if the notes do not fit. */
-  readonly shortText?: string
-  readonly isDispensable?: boolean
-  readonly tone: Tone
-}
-
-interface JobBoxTitleProps {
-  box: PixelRect
-  layout: JobLayout
-  /** The first of these names that fits is drawn. */
-  names: readonly string[]
-  /** The notes are drawn as far as they fit. */
-  notes?: readonly JobBoxNote[]
-  isQuiet?: boolean
-  indent?: number
-}
-
-export const jobBoxTitleCenterY = (box: PixelRect, { titleHeight }: JobLayout): number =>
-  box.y + Math.min(titleHeight * 0.58, box.height / 2)
-
-export function JobBoxTitle({ box, layout, names, notes = [], isQuiet, indent = 0 }: JobBoxTitleProps) {
-  const padding = jobBoxPadding(box)
-  const style = isQuiet ? QUIET_JOB_TEXT : JOB_TITLE_TEXT
-  const fits = (name: string, shown: readonly JobBoxNote[]) =>
-    indent +
-      estimateTextWidth(name, style.size) +
-      sum(shown, ({ text }) => estimateTextWidth(text, JOB_TEXT_SIZE) + 10) <=
-    box.width - 1.5 * padding
-  // A note about a failure or a backup matters more than the full name.
-  const urgent = notes.filter(({ tone }) => tone !== 'faint')
-  // The new worker alone is better than an abbreviated name beside both workers.
-  if (urgent[0]?.isDispensable && !fits(names[0] ?? '', urgent))
-    return <JobBoxTitle {...{ box, layout, names, isQuiet, indent }} notes={urgent.slice(1)} />
-  const name = names.find((text) => fits(text, urgent)) ?? names.find((text) => fits(text, [])) ?? ''
-  const fitted = notes.map((note) =>
-    fits(name, urgent.includes(note) ? urgent : notes) ? note : { ...note, text: note.shortText ?? note.text },
-  )
-  const shown = fitted.filter((_, i) => fits(name, fitted.slice(0, i + 1)))
-  const y = jobBoxTitleCenterY(box, layout)
-  return (
-    <>
-      <FigureText x={box.x + padding + indent} y={y} {...style} text={name} />
-      <text x={box.x + box.width - padding} y={y + 0.35 * style.size} textAnchor="end" fontSize={JOB_TEXT_SIZE}>
-        {shown.map(({ text, tone }, i) => (
-          <tspan key={i} fill={TONES[tone].ink} fontWeight={tone === 'faint' ? undefined : 600}>
-            {i > 0 ? ` · ${text}` : text}
-          </tspan>
-        ))}
-      </text>
-    </>
-  )
-}
-
-/** Returns the notes about a task's workers: a crashed worker, the worker that took over, or a backup. */
+/**
+ * Returns the notes about a task's attempts: a crash, a re-execution or a backup.
+ *
+ * @param isWorkerNamed whether the frame around the task names its worker.
+ */
 export function notesAboutWorkers(
   { worker, down, lost, isLostWorkerDown, killed, byBackup, slow }: TaskPlacementAndRetryStatus,
   backupWorker: string | undefined,
+  isWorkerNamed = false,
 ): JobBoxNote[] {
   const backup: JobBoxNote[] = backupWorker ? [{ text: `backup on ${backupWorker}`, tone: 'joining' }] : []
   if (down) return [{ text: `${worker} ✕`, tone: 'failed' }, ...backup]
   const failed = lost.at(-1)
-  const notes: JobBoxNote[] = []
-  if (failed !== undefined && failed !== worker)
-    notes.push({
-      text: isLostWorkerDown ? `${failed} ✕` : `lost on ${failed}`,
-      tone: 'failed',
-      isDispensable: worker !== undefined,
-    })
-  if (worker === undefined) return notes
+  const loss: JobBoxNote[] =
+    failed !== undefined && failed !== worker
+      ? [
+          {
+            text: `lost on ${failed}`,
+            ...(isLostWorkerDown && { shortText: `${failed} ✕` }),
+            tone: worker ? 'faint' : 'failed',
+          },
+        ]
+      : []
+  if (worker === undefined) return loss
+  const place = isWorkerNamed ? '' : ` on ${worker}`
   if (byBackup) {
-    notes.push({ text: `backup on ${worker}`, shortText: worker, tone: 'joining' })
-    return killed === undefined ? notes : [...notes, { text: `killed on ${killed}`, tone: 'faint' }]
+    const original: JobBoxNote[] = killed === undefined ? loss : [{ text: `killed on ${killed}`, tone: 'faint' }]
+    return [{ text: `backup${place}`, shortText: isWorkerNamed ? 'backup' : worker, tone: 'joining' }, ...original]
   }
-  const place = failed === undefined ? 'on' : failed === worker ? 'again on' : 'now'
-  notes.push(
-    {
-      text: `${place} ${worker}`,
-      ...(failed !== undefined && { shortText: worker }),
-      tone: failed === undefined ? 'faint' : 'joining',
-    },
-    ...backup,
-  )
+  const notes: JobBoxNote[] = []
+  if (failed !== undefined)
+    notes.push({ text: `re-executed${place}`, shortText: isWorkerNamed ? 'again' : worker, tone: 'joining' })
+  else if (!isWorkerNamed) notes.push({ text: `on ${worker}`, shortText: worker, tone: 'faint' })
   if (backupWorker === undefined && slow > 1) notes.push({ text: `${slow}× slower`, tone: 'failed' })
-  return notes
+  return [...notes, ...backup, ...loss]
 }
 
 export function lookOfTask(task: TaskPlacementAndRetryStatus & { status: string; backup: unknown }): JobBoxLook {

@@ -3,7 +3,7 @@ import { decodeUtf8, encodeUtf8 } from '../../../../engine/input/utf8.ts'
 import { createBoundedCache } from '../../../../protocols/collections.ts'
 import { wordCountMap } from '../../../../protocols/mapreduce/data/taskExecution.ts'
 import type { MapInputMode } from '../../../../protocols/mapreduce/state.ts'
-import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
+import type { PixelRect, Point } from '../../../../scene/graphics/geometry.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { type JobLayout, LINE_HEIGHTS } from '../jobLayout.ts'
 import {
@@ -19,6 +19,8 @@ import {
 /** A word or pair with its rectangle in the figure. */
 export interface PositionedWordOrPair extends WordOrPairToken, PixelRect {
   readonly fontSize: number
+  /** The point from which a new pair travels to its place. */
+  readonly origin?: Point
 }
 
 /** The area of a box under its title, and the amount of monospaced text that fits into it. */
@@ -30,7 +32,7 @@ export interface JobBoxBody extends PixelRect {
 
 const PILL_HEIGHT = 1.42
 
-export const jobBoxPadding = (box: PixelRect): number => (box.width < 200 ? 9 : 13)
+export const jobBoxPadding = (box: PixelRect): number => (box.width < 200 ? 8 : 11)
 
 export function bodyOfJobBox(box: PixelRect, layout: JobLayout, fontSize = layout.pairFontSize): JobBoxBody {
   const padding = jobBoxPadding(box)

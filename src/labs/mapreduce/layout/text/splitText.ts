@@ -42,7 +42,7 @@ const MIN_LINES_FOR_BOUNDARY = 3
 /** A text keeps this many lines of its start, so that the user recognizes it. */
 const MIN_HEAD_LINES = 2
 
-export function bodyOfSplitBox(box: PixelRect, layout: JobLayout): JobBoxBody {
+function bodyOfSplitBox(box: PixelRect, layout: JobLayout): JobBoxBody {
   return bodyOfJobBox(box, layout, layout.columns.split.isOpen ? layout.pairFontSize : JOB_TEXT_SIZE)
 }
 

@@ -1,0 +1,39 @@
+import { maxOverItems } from '../../../engine/text/collections.ts'
+import { countMapTasksBeforeBarrier } from '../model/mapTasks.ts'
+import type { JobFigureShapes } from './messageCurves.ts'
+
+/**
+ * Returns the barrier between the reducers' fetched pairs and their reduce calls. It appears with the first map output.
+ * Each reducer has its own gate, which opens when that reducer has the output of every map task.
+ */
+export function layOutReduceBarrier({ layout, titles, chips, viewModel }: JobFigureShapes, isSubject: boolean) {
+  const { columns, gap, focus, reduceRows, nodeRow, space } = layout
+  const { maps, reduces } = viewModel
+  const heading = titles.find((title) => title.focus === 'shuffle')
+  if (layout.scale === 'tiles' || !heading || columns.reduce.width === 0 || focus === 'input') return undefined
+  const gates = reduces.flatMap(({ index, status }) => {
+    const row = reduceRows[index]
+    return row ? { ...row, isOpen: status === 'sorting' || status === 'writing' || status === 'done' } : []
+  })
+  const isOpen = gates.every((gate) => gate.isOpen)
+  const done = maps.length - countMapTasksBeforeBarrier(maps, focus === 'shuffle')
+  if (!isSubject && (focus === 'output' || done === 0)) return undefined
+  const x = columns.reduce.x + columns.reduce.width + gap / 2
+  const progress = `${done} of ${maps.length}`
+  const rule = 'Barrier: reducers may fetch early, only the reduce calls wait'
+  const text =
+    done < maps.length
+      ? [
+          `${rule} (${progress} map tasks done)`,
+          `Barrier: ${progress} map tasks done`,
+          `Barrier: ${progress} done`,
+          'Barrier',
+        ]
+      : [rule, 'Barrier: only reduce calls wait', 'Barrier: only reduce waits', 'Barrier']
+  const right = Math.min(space.width, x - 8)
+  const [left, y] = layout.hasMasterRow
+    ? [maxOverItems(chips, (chip) => chip.x + chip.width), nodeRow.y + nodeRow.height / 2]
+    : [heading.x + heading.width, heading.y + heading.height / 2]
+  // Bold text is wider than its estimate.
+  return { x, gates, isOpen, label: { x: right, y, width: (right - left - gap) / 1.06, text } }
+}
