@@ -31,7 +31,7 @@ const askPointer: QuizQuestionGenerator<ChordConfig> = (step, trace) => {
         detail: `currently ${was}`,
         isRight: was !== is,
         // A nil pointer has no arrow, so also highlight its row on the node card.
-        figureSelector: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]), [data-card="${id}"] [data-field=${kind}]`,
+        figureSelector: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]) > [data-arrow-line], [data-card="${id}"] [data-field=${kind}]`,
         whyNot: `This pointer stays ${was}${why}.`,
       }
     }),
