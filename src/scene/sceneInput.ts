@@ -54,6 +54,11 @@ export interface SceneInput<
   readonly keySteps: readonly SceneKeyStep[] | undefined
   /** The key step on screen or, during an animation, the key step that the animation leads to. */
   readonly keyStep: SceneKeyStep | undefined
+  /**
+   * In a lecture's stop with a question, the toggles that each screen sets. A layout reserves space for all of them, so
+   * that the drawing stays in place.
+   */
+  readonly togglesAroundQuestion?: readonly Readonly<Record<string, boolean>>[] | undefined
   /** The subjects of the user's task. They outlast the user's changes to the run. */
   readonly taskSubjects: KeyStepSubjects | undefined
   /** Whether the figure is animating toward a key step. */

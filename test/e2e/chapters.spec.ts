@@ -18,6 +18,7 @@ import { delayRequests, expect, open, openAsUser, test, waitForPaint, waitUntilR
 import { headlinePattern } from './support/headlinePattern.ts'
 import { expectScreen, openLectureFile, pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
+import { createQuestionShiftFinder } from './support/questionShifts.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
 
@@ -125,6 +126,7 @@ for (const id of CHAPTER_IDS) {
     await open(page, `#/${id}`)
     await lecture.start(page).click()
     const problems: string[] = []
+    const findShifts = createQuestionShiftFinder(page)
     await withoutPainting(page, async () => {
       for (const screen of listLectureScreens(file)) {
         const stop = file.sections[screen.section].stops[screen.stop]
@@ -138,6 +140,7 @@ for (const id of CHAPTER_IDS) {
         const isRandom = stop?.practice || isLiveSystemPage(stop?.page)
         problems.push(...found.filter((problem) => !isRandom || problem.includes(': words of')))
         problems.push(...(await findUnreadableActivity(page, stop?.title)))
+        problems.push(...(await findShifts(stop, screen.keyStep)))
         if (keyStep?.task && !isRandom && (stop.page || keyStep.show?.controls))
           if (!(await study.pageControls(page).count())) problems.push(`${stop.title}: the task has no controls`)
         await pressToNextScreen(page, file, screen)
@@ -158,6 +161,7 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
       await open(page, `#/${id}/study`)
       const spoken = await recordSpokenSentences(page)
       let spokenCount = 1
+      const findShifts = createQuestionShiftFinder(page)
       await withoutPainting(page, async () => {
         for (const [i, stop] of stops.entries()) {
           for (const [j, keyStep] of stop.beats.entries()) {
@@ -174,8 +178,10 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
               await waitUntilReady(page)
               collisions.push(...(await findCollisions(page, `stop ${i + 1}, screen ${j + 1}`)))
             }
+            if (device === 'laptop') collisions.push(...(await findShifts(stop, j)))
             if (device === 'phone') {
               await waitUntilReady(page)
+              if (keyStep.kind === 'answer') await expectAboveFooter(page, question.explanations(page).last())
               collisions.push(...(await findHiddenContent(page, `stop ${i + 1}, screen ${j + 1}`)))
             }
             if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))

@@ -11,6 +11,7 @@ import { labContents } from './support/labContents.ts'
 import { findLayoutShifts, KNOWN_SHIFTS } from './support/layoutShifts.ts'
 import { expectScreen, pressToNextScreen } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
+import { createQuestionShiftFinder } from './support/questionShifts.ts'
 import { lastStep } from './support/stepping.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
@@ -109,6 +110,7 @@ for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: P
       await open(page, `#/${id}`)
       await lecture.start(page).click()
       const found: string[] = []
+      const findShifts = createQuestionShiftFinder(page)
       await withoutPainting(page, async () => {
         for (const [number, { section, stop, keyStep }] of listLectureScreens(file).entries()) {
           const { title, stops } = file.sections[section]
@@ -124,6 +126,7 @@ for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: P
           await waitUntilReady(page)
           found.push(...(await findCollisions(page, `screen ${number + 1}`)))
           if (device === 'projector') found.push(...(await findUnreadableActivity(page, `screen ${number + 1}`)))
+          if (device === 'projector') found.push(...(await findShifts(stops[stop], keyStep)))
           await pressToNextScreen(page, file, { section, stop, keyStep })
         }
       })

@@ -1,6 +1,8 @@
+import { common } from './locators/common.ts'
 import { presenter } from './locators/presenting.ts'
 import { expect, open, openAsUser, test } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
+import { measureFigure } from './support/questionShifts.ts'
 
 // The test installs a fake clock, which cannot be removed, so it needs its own browser context.
 test.use({ fresh: true })
@@ -80,6 +82,26 @@ for (const [mode, isPresenting] of [
     expect([...steps].at(-1)).toBe(to.step)
   })
 }
+
+test('the summary narrows the figure only after the last motion has ended', async ({ page }) => {
+  const [from] = (await modelOf('raft-figure-8')).keySteps.slice(-2)
+  await page.clock.install()
+  await openAsUser(page, `#/raft/raft-figure-8/${from.step}`)
+  await expect(plainNarration(page)).toHaveText(from.claim)
+  const before = await measureFigure(page)
+  await page.clock.pauseAt(await page.evaluate(() => Date.now() + 3_600_000))
+  const isMoving = async () => ((await page.locator('html').getAttribute('data-motion')) ?? 'rest') !== 'rest'
+  const whileMoving = new Set()
+  for (let time_ms = 0; time_ms < 6000 && !(await common.summary(page).isVisible()); time_ms += 100) {
+    if (!(await isMoving())) await page.keyboard.press('ArrowRight')
+    whileMoving.add(await measureFigure(page))
+    await page.clock.runFor(100)
+    if (await isMoving()) await expect(common.summary(page)).toBeHidden()
+  }
+  await expect(common.summary(page)).toBeVisible()
+  expect(await measureFigure(page)).not.toBe(before)
+  expect(whileMoving).toEqual(new Set([before]))
+})
 
 test('the pair that the sentence follows travels along its lane to the reducer', async ({ page }) => {
   const from = (await modelOf('mapreduce-word-count')).keySteps[5]

@@ -7,6 +7,7 @@ import { predict, SPOILERS } from './locators/exercises.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, showPanel, test } from './support/fixtures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
+import { measureFigure } from './support/questionShifts.ts'
 import { questionBefore } from './support/questions.ts'
 import { startTool } from './support/stageMenus.ts'
 import { expectStep, pressTo } from './support/stepping.ts'
@@ -86,8 +87,10 @@ for (const [name, step] of [
     await expect(predict.eventTable(page).getByRole('rowheader').last()).toHaveText(
       formatStepNumber(model.recording, step),
     )
+    const figure = await measureFigure(page)
     await answer.click()
     await expect(predict.score(page, 1, 1)).toBeVisible()
+    expect(await measureFigure(page)).toBe(figure)
     await expect.poll(findSpoiler).toBeDefined()
   })
 }

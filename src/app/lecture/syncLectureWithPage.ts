@@ -2,6 +2,7 @@ import { isStudentCopy, type StopKind } from '../../engine/lecture/lecture.ts'
 import { isLectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import {
+  hasQuestion,
   lectureKeyStepsOf,
   runsSameScenarioAsLectureStop,
   setLectureKeySteps,
@@ -104,7 +105,7 @@ function publishScreen(): void {
     task: !isLoading || task === useCurrentLectureStopStore.getState().task ? task : undefined,
     fixedToggles: isStudying || task ? current?.show : undefined,
     hasActivity,
-    hasPanelColumn: hasActivity || (canHavePanel && !isWhatIf && stop.beats.some(({ kind }) => kind === 'question')),
+    hasPanelColumn: hasActivity || (canHavePanel && !isWhatIf && hasQuestion(stop)),
     isLoading,
     isAssignment: isShown && isStudentCopy(lecture),
     hasFormulas: isShown && lecture.formulas,

@@ -134,7 +134,9 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
   const isAboutOutcome = isOutcome && (clicked === undefined || !isNodeUp(frame, clicked))
   const panel = choosePanel(input, isAtEnd, isStatePaneOpen)
   // In a narrow box, an outcome's sentence is long, and cards would leave the ring too small to show its cause.
-  const content = panel.kind ? 'panel' : toggles.cards && !(isAboutOutcome && isNarrowBox(box)) ? 'cards' : 'none'
+  const hasCards = toggles.cards && !(isAboutOutcome && isNarrowBox(box))
+  const awaitsTable = config.routing === 'finger' && input.togglesAroundQuestion?.some(({ fingers = true }) => fingers)
+  const content = panel.kind ? 'panel' : hasCards ? 'cards' : awaitsTable ? 'reserved' : 'none'
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
   const hasLists = panel.kind === 'lists'
   const layout = cache.layOut(box, textScale, config, recording.length, hasDots, content, hasLists, isAtEnd)

@@ -18,6 +18,8 @@ export interface LectureKeySteps {
   onSelect(index: number): void
 }
 
+export const hasQuestion = ({ beats }: LectureStop): boolean => beats.some(({ kind }) => kind === 'question')
+
 let active: LectureKeySteps | undefined
 
 /** Sets or clears the lecture's key steps. Returns whether they have changed. */

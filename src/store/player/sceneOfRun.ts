@@ -1,13 +1,14 @@
+import type { LectureStop } from '../../engine/lecture/lecture.ts'
 import { isLectureKeyStep, isQuestionKind, type LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
-import type { SceneKeyStep } from '../../scene/sceneInput.ts'
+import type { SceneInput, SceneKeyStep } from '../../scene/sceneInput.ts'
 import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../session/openRun.ts'
 import { findDisplayedKeyStep, type PlayerPosition } from './keyStepDisplay.ts'
 import { currentConclusion, keyStepsOfRun } from './keySteps.ts'
-import { lectureKeyStepsOf } from './lectureKeySteps.ts'
+import { hasQuestion, lectureKeyStepsOf } from './lectureKeySteps.ts'
 import type { AnimationTarget } from './player.ts'
 import { hasRunEnded } from './runEnd.ts'
 
@@ -32,6 +33,14 @@ function findOpenQuestion(opened: LoadedRun): KeyStepWithStepNumber | undefined 
   )
 }
 
+const togglesOfStops = new WeakMap<LectureStop, SceneInput['togglesAroundQuestion']>()
+
+function listTogglesAroundQuestion(opened: LoadedRun): SceneInput['togglesAroundQuestion'] {
+  const stop = lectureKeyStepsOf(opened)?.stop
+  if (stop === undefined || !hasQuestion(stop)) return undefined
+  return getOrCompute(togglesOfStops, stop, () => stop.beats.map(({ show = {} }) => show))
+}
+
 const sceneKeySteps = new WeakMap<readonly KeyStepWithStepNumber[], readonly SceneKeyStep[]>()
 
 /** Returns the part of a `SceneInput` that comes from the run and the player. */
@@ -54,6 +63,7 @@ export function describeRunForScene<State, Config, Action extends ScenarioAction
     userChanges: isAtEnd ? finishedRunOf(opened).changes.filter(({ action }) => action.do !== 'advance') : [],
     keySteps: player.steppingMode === 'keySteps' ? keySteps : undefined,
     keyStep: displayed && keySteps[all.indexOf(displayed)],
+    togglesAroundQuestion: listTogglesAroundQuestion(opened),
     taskSubjects: task && (task.subjects ?? {}),
     isAnimating: player.targetKeyStep !== undefined,
     isAtEnd,

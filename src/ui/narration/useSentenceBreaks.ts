@@ -1,4 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { useFontsLoaded } from '../hooks/useFontsLoaded.ts'
 
@@ -10,11 +11,13 @@ export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement 
   const ref = useRef<HTMLParagraphElement>(null)
   const fontsLoaded = useFontsLoaded()
   const isPresenting = useIsPresenting()
+  // A third line would push the figure down on a projector, and beside the column of a question.
+  const hasTwoLines = useCurrentLectureStopStore((stop) => stop.hasPanelColumn && !stop.task) || isPresenting
   useLayoutEffect(() => {
     const paragraph = ref.current
-    if (!paragraph || !(isPresenting || paragraph.querySelector('br'))) return
-    const key = `${fontsLoaded} ${isPresenting} ${innerWidth} ${text}`
-    const choose = () => rememberBreaks(key, chooseBreaks(paragraph, isPresenting))
+    if (!paragraph || !(hasTwoLines || paragraph.querySelector('br'))) return
+    const key = `${fontsLoaded} ${isPresenting} ${hasTwoLines} ${innerWidth} ${text}`
+    const choose = () => rememberBreaks(key, chooseBreaks(paragraph, hasTwoLines))
     // Choosing lays out the page several times. If a remembered choice no longer fits, the observer corrects it.
     let knownSize = applyBreaks(paragraph, recentBreaks.get(key) ?? choose())
     let frame = 0
@@ -31,7 +34,7 @@ export function useSentenceBreaks(text: string): RefObject<HTMLParagraphElement 
       observer.disconnect()
       cancelAnimationFrame(frame)
     }
-  }, [text, fontsLoaded, isPresenting])
+  }, [text, fontsLoaded, isPresenting, hasTwoLines])
   return ref
 }
 
@@ -63,12 +66,12 @@ function applyBreaks(paragraph: HTMLElement, { hidden, exceedsTwoLines, size }: 
   return size
 }
 
-function chooseBreaks(paragraph: HTMLElement, isPresenting: boolean): SentenceBreaks {
+function chooseBreaks(paragraph: HTMLElement, hasTwoLines: boolean): SentenceBreaks {
   const breaks = paragraph.querySelectorAll('br')
   for (const lineBreak of breaks) lineBreak.hidden = true
-  // Presenter mode has space for two lines, so a longer headline gets a smaller font.
+  // A headline that exceeds its two lines gets a smaller font.
   paragraph.removeAttribute('data-exceeds-two-lines')
-  if (isPresenting && paragraph.scrollHeight > 2.5 * Number.parseFloat(getComputedStyle(paragraph).lineHeight))
+  if (hasTwoLines && paragraph.scrollHeight > 2.5 * Number.parseFloat(getComputedStyle(paragraph).lineHeight))
     paragraph.setAttribute('data-exceeds-two-lines', '')
   const maxHeight = paragraph.scrollHeight + HEIGHT_TOLERANCE_PX
   for (const lineBreak of breaks) {

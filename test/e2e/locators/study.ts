@@ -24,6 +24,7 @@ export const study = {
 
 export const question = {
   choices: (scope: Scope) => scope.getByRole('list', { name: 'Choices' }).getByRole('listitem'),
+  explanations: (scope: Scope) => scope.getByRole('list', { name: 'Choices' }).getByRole('paragraph'),
   revealWarning: byRole('heading', 'Choose an answer, or press → to reveal it'),
   phase: (scope: Scope) => scope.locator('div[data-phase]'),
   phaseButton: (scope: Scope, name: string) =>

@@ -41,6 +41,8 @@ export function QuestionPanel({ question }: { question: LectureQuestion }) {
 }
 
 const REVEAL_WARNING = 'Choose an answer, or press → to reveal it'
+/** A choice of this length fits into two lines in half the width of a phone. */
+const MAX_COMPACT_LENGTH = 26
 
 function StudiedQuestion({ question }: { question: LectureQuestion }) {
   const { id, claim, choices, isAnswerScreen, hasAnswerScreen } = question
@@ -59,6 +61,7 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
   const [inspected, setInspected] = useState<number>()
   const lastExplained = choices.findLastIndex(({ correct }, i) => correct || i === picked)
   const list = useScrollToExplanation(isRevealed ? (inspected ?? lastExplained) : undefined)
+  const isCompact = !isRevealed && choices.length > 3 && choices.every(({ text }) => text.length <= MAX_COMPACT_LENGTH)
   const choose = (index: number) => {
     setInspected(isRevealed ? index : undefined)
     if (isRevealed) return
@@ -81,7 +84,7 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
           'Make a prediction'
         )}
       </h2>
-      <ol ref={list} className={styles.choices} aria-label="Choices">
+      <ol ref={list} className={styles.choices} aria-label="Choices" data-two-columns={isCompact || undefined}>
         {choices.map(({ text, correct, explanation }, i) => {
           const verdict = isRevealed ? (correct ? 'correct' : i === picked ? 'wrong' : 'other') : undefined
           const Icon = verdict === 'correct' ? Check : verdict === 'wrong' ? X : undefined

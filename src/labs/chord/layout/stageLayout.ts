@@ -33,8 +33,8 @@ export interface ChordStageContent {
   readonly hasDots: boolean
   /** All nodes of the run, so that no node moves when another joins. */
   readonly nodes?: readonly number[]
-  /** Cards stand on the left of the ring, and a panel on its right. */
-  readonly aside: 'cards' | 'panel' | 'none'
+  /** Cards stand on the left of the ring, and a panel on its right. `reserved` leaves a panel's place beside the ring empty. */
+  readonly aside: 'cards' | 'panel' | 'reserved' | 'none'
   /** Whether the panel shows the successor lists of several nodes. */
   readonly hasLists?: boolean
   /** At the end of a run, captions must stay clear of the summary card. */
@@ -71,6 +71,12 @@ const SUMMARY_WIDTH = { min: 264, max: 340 } as const
 
 /** Returns the largest ring that fits in a box together with its cards or its panel. */
 export function layOutChordStage(box: Size, textScale: number, content: ChordStageContent): ChordStageLayout {
+  if (content.aside === 'reserved') {
+    const withPanel = layOutChordStage(box, textScale, { ...content, aside: 'panel' })
+    return withPanel.aside?.isBelowRing
+      ? layOutChordStage(box, textScale, { ...content, aside: 'none' })
+      : { ...withPanel, aside: undefined }
+  }
   const { bits, virtualNodes, replicas } = content.config
   const timesAsLarge = ({ width, height }: Size) => Math.min(box.width / width, box.height / height)
   const textSpace = createFigureSpace(box, Math.max(textScale, clamp(timesAsLarge(NORMAL_BOX), 1, MAX_ENLARGEMENT)))
@@ -129,7 +135,8 @@ function layOutAside(
   { width, height, zoom }: FigureSpace,
   { aside, config, hasLists, isAtEnd }: ChordStageContent,
 ): RingAsideLayout | undefined {
-  if (aside === 'none' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact)) return undefined
+  if (aside === 'none' || aside === 'reserved' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact))
+    return undefined
   // The margins do not grow with the text, because the labels beside the ring need that space.
   const margin = (width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide) / zoom
   const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine
