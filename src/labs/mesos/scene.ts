@@ -1,4 +1,4 @@
-import { group, max } from 'd3-array'
+import { group } from 'd3-array'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
@@ -15,6 +15,7 @@ import type { SceneInput } from '../../scene/sceneInput.ts'
 import { findAgentCellAt } from './layout/agentGrid.ts'
 import { countHiddenAgentMessages, layOutMesosMessages, layOutOfferArrows } from './layout/capsules.ts'
 import { layOutDominantShareDiagram } from './layout/dominantShareDiagram.ts'
+import { layOutFrameworkTasks } from './layout/frameworkCards.ts'
 import {
   type AgentShape,
   buildAgentContents,
@@ -26,7 +27,7 @@ import {
 import { buildOfferTimeChart } from './layout/offerTimeChart.ts'
 import { buildMesosRunSchedule } from './layout/runSchedule.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
-import { buildTaskCard } from './layout/taskCards.ts'
+import { layOutTaskCards } from './layout/taskCards.ts'
 import { buildOfferTicketRows } from './layout/ticketRows.ts'
 import { buildAgentMapCells, summarizeAgentUsage } from './model/agentUsage.ts'
 import { type FrameworkStyle, getAllFrameworkStyles } from './model/frameworkStyle.ts'
@@ -107,7 +108,10 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
   const shares = getSharesBeforeAndAfterStep(master, focus)
   const module = ALLOCATION_MODULES[master.allocator]
 
-  const rows = buildOfferTicketRows(frame, agentNames, offered, identities, layout, focus.amounts)
+  const rows = buildOfferTicketRows(frame, agentNames, offered, identities, layout, {
+    highlightedAmounts: focus.amounts ?? [],
+    showsVerdicts: toggles.tasks && !input.keyStep?.isQuestion,
+  })
 
   const isAboutAgents = layout.agents.some(({ name }) => focus.subjects?.includes(name))
   const agents = layout.agents.map((place): AgentShape => {
@@ -121,7 +125,8 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
     const isInvolved = focus.nodes.includes(name) || arriving.length > 0 || (isOnOffer && part.reply)
     const before = frame.last?.node === name ? (frame.last.before as AgentState | undefined) : undefined
     const { cells: plainCells, executors } = buildAgentContents(frame, name, identities, arriving, unused, before)
-    const isHighlighted = rows.some((row) => row.name === name && row.isHighlighted)
+    const row = rows.find((one) => one.name === name)
+    const isHighlighted = row?.isHighlighted ?? false
     const cells = plainCells.map((cell) => (cell.use === 'offered' ? { ...cell, isHighlighted } : cell))
     const file = files?.get(name)
     const fileReader = file === undefined ? undefined : findInputFileReader(frame, name, identities)
@@ -135,26 +140,30 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
       isPassedOver: part?.reply !== undefined && arriving.length === 0,
       file,
       fileReader,
+      isFileHighlighted: row?.verdicts.some(({ reason }) => reason === 'local') ?? false,
     }
   })
 
   const frameworks = [...layout.frameworks].map(([name, box]): FrameworkShape => {
     const identity = identities.get(name) as FrameworkStyle
-    const lineHeight = layout.frameworkLineHeight
+    const density = layout.frameworkDensity
     const [now, before] = [shares.now, shares.before].map((rankings) => {
       const figure = rankings.get(name)?.figure
       return figure === undefined ? undefined : module.formatSortKey(figure)
     })
-    const maxLines = Math.floor((box.height - (lineHeight > 24 ? 14 : 6)) / lineHeight) - 1
+    const lines = toggles.tasks
+      ? layOutFrameworkTasks(box, density, (maxLines) => listFrameworkTaskLines(frame, identity, maxLines, toggles))
+      : []
     const noun = master.allocator === 'priority' ? '' : master.allocator === 'sum' ? 'sum ' : 'share '
     return {
       ...appearanceOf(name),
       identity,
       box,
-      lineHeight,
-      lines: toggles.tasks ? listFrameworkTaskLines(frame, identity, maxLines, toggles) : [],
+      density,
+      lines,
       share: now === undefined || !toggles.shares ? [] : [noun + now, now],
-      waiting: toggles.tasks && !toggles.shares && maxLines < 1 ? summarizeWaitingTasks(frame, identity) : undefined,
+      waiting:
+        toggles.tasks && !toggles.shares && lines.length === 0 ? summarizeWaitingTasks(frame, identity) : undefined,
       hasShareChanged: toggles.shares && before !== undefined && before !== now,
       holdsOffer: toggles.offers && getUnansweredOffers(frame, name).length > 0,
     }
@@ -163,11 +172,7 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
   const diagram = toggles.drf
     ? layOutDominantShareDiagram(frame, layout.area, frameworks, launches, toggles)
     : undefined
-  // The cards of all tasks form one column.
-  const left = max(layout.agents, ({ name, box }) => (launchesByAgent.has(name) ? box.x + box.width : 0)) ?? 0
-  const taskCards = agents.flatMap((agent) =>
-    buildTaskCard(agent, (toggles.messages && launchesByAgent.get(agent.name)) || [], identities, layout, left),
-  )
+  const taskCards = layOutTaskCards(agents, frameworks, toggles.messages ? launches : [], identities, layout)
   const arrows = layOutOfferArrows(frame, layout, frameworks, offered, taskCards, identities)
   const receivers = distinctItems([...offered.values()].map(({ framework }) => framework))
   const chart = buildTimeChart(input, isOwnRun ? finishedRun : undefined)

@@ -3,20 +3,24 @@ import { memo } from 'react'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { RESOURCE_UNITS } from '../../../protocols/mesos/resources.ts'
+import { layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import type { Point } from '../../../scene/graphics/geometry.ts'
+import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { type AgentShape, type ExecutorShape, widthOfMesosTaskChip } from '../layout/nodeShapes.ts'
 import { heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
 import { stackItems } from '../layout/stack.ts'
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { formatResourcesInWords, RESOURCE_TITLES } from '../text.ts'
-import { getFadingClassOfAgent, MESOS_TITLE, MesosNodeCard, MesosTaskChip } from './figureParts.tsx'
+import { getCardPropsOfNode, getFadingClassOfAgent, MesosHighlightedText, MesosTaskChip } from './figureParts.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
 
 /** Shortens “H1 input, H2 input” to “H1, H2 input”, which leaves space for the agent's capacity. */
 const REPEATED_LAST_WORD = /( \S+)(?=,.*\1$)/g
+
+const FILE_ICON_WIDTH = 20
 
 /** A truncated list of tasks would name only some of the inputs. */
 const fitFileName = (name: string, width: number) =>
@@ -25,34 +29,40 @@ const fitFileName = (name: string, width: number) =>
 /** Draws an agent with its name, a row of cells for each resource, and its executors. */
 export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: AgentShape }) {
   const { name, place, status, cells, executors, showsTasks, file } = agent
-  const { box, padding, titleY, cellsAt, scale, total, executorsY } = place
-  const [x, width] = [box.x + padding, box.width - 2 * padding]
-  const size = box.height > 100 && width > 240 ? 17 : 14
-  const title = truncateTextToWidth(width > 240 ? `Agent ${name}` : name, width, size)
-  const titleWidth = estimateTextWidth(title, size) + 10
-  const fileName = file && fitFileName(file.replaceAll(REPEATED_LAST_WORD, ''), (width - titleWidth) * 0.6)
+  const { box, density, titleY, cellsAt, scale, total, executorsY } = place
+  const title = density.name === 'roomy' ? [`Agent ${name}`, name] : name
+  const { note: titleRest, bodyBox } = layOutCard(box, { title, density })
+  const { x, width } = bodyBox
+  const fileName = file && fitFileName(file.replaceAll(REPEATED_LAST_WORD, ''), 0.6 * titleRest.width)
   // The lecture's “blue file” keeps the default color, which is blue.
   const fileColor = getFrameworkColors(file === 'blue file' ? undefined : agent.fileReader).ink
-  const fileWidth = fileName && width > 130 ? estimateTextWidth(fileName, 13) + 20 : 0
+  const wantedFileWidth = fileName ? estimateTextWidth(fileName, 13) + FILE_ICON_WIDTH : 0
+  const fileWidth = wantedFileWidth <= titleRest.width ? wantedFileWidth : 0
   const isDown = status === 'down'
+  const notes = isDown
+    ? ['Crashed']
+    : [...(status === 'joining' ? ['not registered'] : []), formatResourcesInWords(total)]
   return (
-    <MesosNodeCard node={agent} box={box} className={getFadingClassOfAgent(agent)}>
-      <FigureText {...MESOS_TITLE} x={x} y={titleY} text={title} size={size} />
-      <FigureText
-        x={x + titleWidth}
-        y={titleY}
-        text={
-          isDown ? ['Crashed'] : [...(status === 'joining' ? ['not registered'] : []), formatResourcesInWords(total)]
-        }
-        width={width - titleWidth - fileWidth}
-        size={size > 14 ? 14 : 13}
-        weight={isDown ? 620 : 450}
-        tone={isDown ? 'failed' : 'muted'}
-      />
+    <FigureCard
+      {...getCardPropsOfNode(agent)}
+      {...{ box, density, title }}
+      note={firstTextThatFits(notes, titleRest.width - fileWidth, density.textSize)}
+      noteStyle={{ anchor: 'start', weight: isDown ? 620 : 450 }}
+      className={getFadingClassOfAgent(agent)}
+    >
       {fileName && fileWidth > 0 && (
         <>
           <path d={`M${x + width - fileWidth + 2} ${titleY - 8}h8l5 5v11h-13z`} fill={fileColor} />
-          <FigureText x={x + width} y={titleY} text={fileName} size={13} fill={fileColor} anchor="end" weight={650} />
+          <MesosHighlightedText
+            isHighlighted={agent.isFileHighlighted ?? false}
+            x={x + width}
+            y={titleY}
+            text={fileName}
+            size={13}
+            fill={fileColor}
+            anchor="end"
+            weight={650}
+          />
         </>
       )}
       {scale.rows.map(({ kind }, row) => (
@@ -62,7 +72,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
           y={cellsAt.y + (row + 0.5) * scale.pitch}
           text={[RESOURCE_TITLES[kind], RESOURCE_UNITS[kind]]}
           width={cellsAt.x - x}
-          size={scale.pitch > 18 ? 14 : 13}
+          size={density.textSize}
         />
       ))}
       {isDown && (
@@ -81,7 +91,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
         ) : (
           showsTasks && <TaskChips x={cellsAt.x} y={executorsY} right={x + width} cells={cells} />
         ))}
-    </MesosNodeCard>
+    </FigureCard>
   )
 }, areEqualAsJson)
 

@@ -1,20 +1,11 @@
 import { type ReactNode, useRef } from 'react'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import {
-  distance,
-  easeInOut,
-  type PixelRect,
-  type Point,
-  padRect,
-  pointBeforeEndOfLine,
-} from '../../../scene/graphics/geometry.ts'
+import { easeInOut, type PixelRect, type Point, padRect } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape } from '../../../scene/graphics/tones.ts'
-import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
-import type { StepAnimationPhase } from '../../../store/player/stepAnimation.ts'
 import { useAnimatedNumber } from '../../../ui/hooks/useStepAnimation.ts'
+import type { FigureCardStatus } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText, type FigureTextProps } from '../../../ui/marks/FigureText.tsx'
 import { LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
-import { MESOS_ARROW } from '../layout/capsules.ts'
 import type { AgentShape, MesosNodeAppearance } from '../layout/nodeShapes.ts'
 import { type FrameworkStyle, getFrameworkColors } from '../model/frameworkStyle.ts'
 import styles from './MesosFigure.module.css'
@@ -31,11 +22,10 @@ export const OFFER_PAINT = {
 }
 
 /** The part of its path that a task has not traveled yet. */
-export const PATH_AHEAD_PAINT = {
-  ...paintLine('message', 3),
-  strokeDasharray: '0.1 7',
-  strokeLinecap: 'round',
-} as const
+export const PATH_AHEAD = { tone: 'message', width: 3, line: 'dotted' } as const
+
+/** The frame of a card whose outline another shape draws. */
+export const NO_FRAME = { fill: 'none', stroke: 'none', visibility: 'hidden' } as const
 
 interface MesosTaskChipProps {
   box: PixelRect
@@ -84,68 +74,28 @@ export function MesosHighlightedText({ isHighlighted = true, padding = 3, ...lab
   )
 }
 
-export function MesosArrowhead({ base, tip, fill = 'var(--msg)' }: { base: Point; tip: Point; fill?: string }) {
-  const [dx, dy] = [(tip.y - base.y) / 2, (base.x - tip.x) / 2]
-  return <path fill={fill} d={`M${tip.x} ${tip.y}L${base.x + dx} ${base.y + dy}L${base.x - dx} ${base.y - dy}z`} />
-}
-
-export function MesosDottedArrow({ from, via = [], to }: { from: Point; via?: readonly Point[]; to: Point }) {
-  const last = via.at(-1) ?? from
-  const base = pointBeforeEndOfLine(last, to, Math.min(MESOS_ARROW.head, distance(to, last)))
-  return (
-    <>
-      <path {...PATH_AHEAD_PAINT} d={travelPathToSvg({ corners: [from, ...via, base] })} />
-      <MesosArrowhead base={base} tip={to} />
-    </>
-  )
-}
-
 /** Returns the class that lets an agent's card, its band and its row in the ticket recede together. */
 export const getFadingClassOfAgent = (agent?: AgentShape): string =>
   agent?.isPassedOver ? `${styles.faded} ${styles.passedOver}` : agent?.isFaded ? `${styles.faded}` : ''
 
-/** The border of a card shows its node's status. */
-export const paintMesosCard = ({ status, active, isPassedOver }: MesosNodeCardProps['node']) => ({
-  className: styles.frame,
-  ...paintShape(
-    status === 'down' ? 'failed' : active ? 'strong' : isPassedOver ? 'background' : 'faint',
-    active ? 2 : 1,
-  ),
-  ...(status === 'joining' && { stroke: 'var(--join)', strokeDasharray: '5 4' }),
+type MesosNode = MesosNodeAppearance & Pick<AgentShape, 'isPassedOver'>
+
+function getCardStatusOfNode({ status, active, isPassedOver }: MesosNode): FigureCardStatus {
+  if (status !== 'member') return status === 'down' ? 'failed' : 'joining'
+  return active ? 'active' : isPassedOver ? 'background' : 'plain'
+}
+
+/** Returns the props that make a card selectable and let its frame show the node's status. */
+export const getCardPropsOfNode = (node: MesosNode) => ({
+  status: getCardStatusOfNode(node),
+  isSelected: node.selected,
+  tooltip: node.name,
+  'data-node': node.name,
+  'data-standing': node.status,
 })
 
-interface MesosNodeCardProps {
-  node: MesosNodeAppearance & Pick<AgentShape, 'isPassedOver'>
-  box: PixelRect
-  /** The outline of the part of the master that is drawn as a ticket. */
-  ticketPath?: string | undefined
-  /** Whether the ticket replaces the whole card. */
-  isAllTicket?: boolean
-  className?: string
-  children: ReactNode
-}
-
-/** A selectable card. */
-export function MesosNodeCard({ node, box, ticketPath, isAllTicket, className = '', children }: MesosNodeCardProps) {
-  const { name, status, active = false, selected } = node
-  const rx = Math.min(12, box.height / 4)
-  return (
-    <g className={`${styles.clickable} ${className}`} data-node={name} data-standing={status}>
-      <title>{name}</title>
-      {!(ticketPath && isAllTicket) && (
-        <rect {...box} rx={rx} {...paintMesosCard({ ...node, active: active && !ticketPath })} />
-      )}
-      {ticketPath && (
-        <path className={styles.frame} d={ticketPath} {...OFFER_PAINT} fill="var(--paper)" strokeWidth={1.75} />
-      )}
-      {selected && <rect className={styles.halo} {...padRect(box, 4)} rx={rx + 4} />}
-      {children}
-    </g>
-  )
-}
-
 /** A selectable node without a card. */
-export function MesosBareNode({ node, box, children }: Pick<MesosNodeCardProps, 'node' | 'box' | 'children'>) {
+export function MesosBareNode({ node, box, children }: { node: MesosNode; box: PixelRect; children: ReactNode }) {
   return (
     <g className={styles.clickable} data-node={node.name} data-standing={node.status}>
       <title>{node.name}</title>
@@ -163,10 +113,10 @@ export function MesosBareNode({ node, box, children }: Pick<MesosNodeCardProps, 
 
 interface MovingShapesProps {
   /** The phase in which the shapes move, or false if they hold still. */
-  during: Exclude<StepAnimationPhase, 'rest'> | false
-  /** The other end of the move: the destination in the phase `landing`, and otherwise the origin. */
+  during: 'changing' | false
+  /** The place at which the move starts, relative to the place at which the shapes are drawn. */
   offset?: Point | undefined
-  /** The factor by which the shapes are stretched along the x axis at the other end of the move. */
+  /** The factor by which the shapes are stretched along the x axis at the start of the move. */
   stretch?: number
   children: ReactNode
 }
@@ -175,17 +125,11 @@ interface MovingShapesProps {
 export function MesosMovingShapes({ during, offset = { x: 0, y: 0 }, stretch = 1, children }: MovingShapesProps) {
   const group = useRef<SVGGElement>(null)
   useAnimatedNumber(
-    ({ phase, progress }) =>
-      phase !== during ? 0 : phase === 'landing' ? easeInOut(progress) : 1 - easeInOut(progress),
+    ({ phase, progress }) => (phase !== during ? 0 : 1 - easeInOut(progress)),
     (away) => {
       const transform = `translate(${offset.x * away} ${offset.y * away}) scale(${1 + (stretch - 1) * away} 1)`
       group.current?.setAttribute('transform', transform)
     },
   )
-  // The shared styles hide a sent message until it sets out.
-  return (
-    <g ref={group} data-sent-now={during === 'settingOut'}>
-      {children}
-    </g>
-  )
+  return <g ref={group}>{children}</g>
 }

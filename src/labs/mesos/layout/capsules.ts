@@ -42,8 +42,8 @@ const PATH_OFFSETS = [0, 34, -34, 17, -17, 68, -68]
 /** How far a message may reach into the figure's margins. */
 const MESSAGE_OVERHANG = 12
 
-/** The length of an arrowhead, and the distance that an arrow keeps from the cards at its ends. */
-export const MESOS_ARROW = { head: 12, gap: 6 } as const
+/** The distance that an arrow keeps from the cards at its ends. */
+export const MESOS_ARROW_GAP = 6
 
 /** In a large cluster, messages to and from agents are counted instead of drawn if there are more than this. */
 const MAX_AGENT_MESSAGES = 12
@@ -65,19 +65,17 @@ export function countHiddenAgentMessages(
 /** A whole arrow between the master and a framework, with a label beside it. */
 export interface OfferArrow {
   readonly curve: BezierCurve
-  /** The tip of the arrowhead, which starts at the end of the curve. */
-  readonly tip: Point
   readonly label: string
   readonly labelBox: PixelRect
-  /** The position in the sequence of offer, reply and launch. It is drawn before the label. */
+  /** The position in the sequence of offer and reply. It is drawn before the label. */
   readonly number?: number | undefined
   /** The reply that the arrow shows. Undefined if the arrow recalls an offer that has arrived. */
   readonly reply?: VisibleMessage
 }
 
 /**
- * Returns an arrow for each offer that a framework holds, and for each reply whose tasks are drawn as cards. Such a
- * reply is not drawn halfway along its path, because its tasks have already passed the master in the picture.
+ * Returns an arrow for each offer that a framework holds, and for each reply whose tasks travel as cards. Such a reply
+ * is not drawn halfway along its path, because its cards show its progress.
  */
 export function layOutOfferArrows(
   frame: MesosFrame,
@@ -91,8 +89,7 @@ export function layOutOfferArrows(
   const arrowAlong = (from: Point, to: Point, label: string, side: 1 | -1): OfferArrow => {
     const y = (side > 0 ? Math.max(from.y, to.y) : Math.min(from.y, to.y)) + side * 18
     const labelBox = rectCenteredAt({ x: (from.x + to.x) / 2, y }, estimateTextWidth(label, 14, 'code'), 18)
-    const head = Math.sign(to.x - from.x) * MESOS_ARROW.head
-    return { curve: curveBetweenColumns(from, { ...to, x: to.x - head }), tip: to, label, labelBox }
+    return { curve: curveBetweenColumns(from, to), label, labelBox }
   }
   const launches = taskCards.flatMap((card) => card.launches)
   return frameworks.flatMap(({ name, box, holdsOffer }) => {
@@ -204,8 +201,8 @@ function getFrameworkPathEnds(
   const rowY = subjectY === undefined ? nearest(beside) : beside.find(({ middle }) => middle === subjectY)?.middle
   const y = clamp((rowY ?? rectCenter(box).y) - offset, box.y + 8, box.y + box.height - 8)
   return [
-    { x: master.x + master.width + MESOS_ARROW.gap, y: subjectY ?? y },
-    { x: box.x - MESOS_ARROW.gap, y },
+    { x: master.x + master.width + MESOS_ARROW_GAP, y: subjectY ?? y },
+    { x: box.x - MESOS_ARROW_GAP, y },
   ]
 }
 

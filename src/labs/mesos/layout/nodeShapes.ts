@@ -5,6 +5,7 @@ import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import { type AgentState, findTaskAttempt, type TaskLaunch } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import type { CardDensity } from '../../../scene/graphics/cardLayout.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import {
@@ -13,9 +14,9 @@ import {
   formatMesosTaskLabel,
   getAllFrameworkStyles,
 } from '../model/frameworkStyle.ts'
-import type { FrameworkTaskLine } from '../model/taskLines.ts'
+import type { AgentLayout } from './agentCards.ts'
+import type { FrameworkTaskBox } from './frameworkCards.ts'
 import type { ResourceCellGroup } from './resourceCells.ts'
-import type { AgentLayout } from './stageLayout.ts'
 
 /** `joining` if the master does not count the node as registered, and `down` if the node has crashed. */
 export type MesosNodeStatus = 'member' | 'joining' | 'down'
@@ -49,6 +50,8 @@ export interface AgentShape extends MesosNodeAppearance {
   readonly isPassedOver?: boolean
   /** The name of the input file that this agent stores. */
   readonly file: string | undefined
+  /** Whether a framework has just chosen this agent because of the file. */
+  readonly isFileHighlighted?: boolean
   /** The framework that reads the file. The file has its color. */
   readonly fileReader?: FrameworkStyle | undefined
 }
@@ -56,9 +59,8 @@ export interface AgentShape extends MesosNodeAppearance {
 export interface FrameworkShape extends MesosNodeAppearance {
   readonly identity: FrameworkStyle
   readonly box: PixelRect
-  /** The height of the title and of each line below it. */
-  readonly lineHeight: number
-  readonly lines: readonly FrameworkTaskLine[]
+  readonly density: CardDensity
+  readonly lines: readonly FrameworkTaskBox[]
   /** The value by which the master ranks the framework, from the longest version to the shortest. */
   readonly share: readonly string[]
   /** Takes the place of a hidden share if the card is too low for `lines`. */

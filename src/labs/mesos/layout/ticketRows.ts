@@ -17,6 +17,7 @@ import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/worl
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { type FrameworkStyle, type FrameworkStylesByName, formatMesosTaskLabel } from '../model/frameworkStyle.ts'
 import type { OfferedPart } from '../model/offersAndLaunches.ts'
+import { explainPlacementChoice, type PlacementVerdict } from '../model/placementChoice.ts'
 import type { ResourceCellGroup } from './resourceCells.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 
@@ -31,6 +32,8 @@ export interface OfferTicketRow {
   readonly cells: readonly ResourceCellGroup[]
   /** The framework's answer, from the longest version to the shortest. */
   readonly notes: readonly string[]
+  /** While a reply is in flight, the reasons for and against this agent. They replace `notes` if they fit. */
+  readonly verdicts: readonly PlacementVerdict[]
   /** The framework whose tasks are drawn on these resources. */
   readonly acceptedBy: FrameworkStyle | undefined
   readonly isOffered: boolean
@@ -57,7 +60,7 @@ export function buildOfferTicketRows(
   offered: ReadonlyMap<string, OfferedPart>,
   identities: FrameworkStylesByName,
   layout: MesosStageLayout,
-  highlightedAmounts: readonly string[] = [],
+  { highlightedAmounts, showsVerdicts }: { highlightedAmounts: readonly string[]; showsVerdicts: boolean },
 ): OfferTicketRow[] {
   const master = leadingMasterState(world)
   // A large cluster has one row for each framework's offer, if these rows fit.
@@ -67,6 +70,7 @@ export function buildOfferTicketRows(
   const groups = layout.hasRows ? names.map((name) => [name]) : offerGroups
   const height = layout.master.height / groups.length
   const receivers = [...offered.values()].filter(({ isOpen }) => isOpen).map(({ framework }) => framework)
+  const verdicts = new Map(showsVerdicts && layout.hasRows ? listVerdictsOfReplies(world, offered, identities) : [])
 
   return groups.map((group, i) => {
     const parts = group.flatMap((name) => offered.get(name) ?? [])
@@ -118,6 +122,7 @@ export function buildOfferTicketRows(
         },
       ],
       notes: part?.reply ? notes : candidate ? [`Task ${candidate.label} fits here`] : idleNotes,
+      verdicts: verdicts.get(group.join()) ?? [],
       acceptedBy: own.length > 0 || candidate ? identity : undefined,
       isOffered,
       isDeclined,
@@ -125,6 +130,21 @@ export function buildOfferTicketRows(
       isNewOffer: parts.some(({ isNew }) => isNew),
       isHighlighted,
     }
+  })
+}
+
+/** Explains the replies that are in flight. Under a global scheduler, a framework has no choice to explain. */
+function listVerdictsOfReplies(
+  world: MesosWorld,
+  offered: ReadonlyMap<string, OfferedPart>,
+  identities: FrameworkStylesByName,
+) {
+  const openParts = [...offered.values()].filter(({ isOpen }) => isOpen)
+  return [...groupBy(openParts, ({ reply }) => reply)].flatMap(([reply, parts]) => {
+    const name = parts[0]?.framework ?? ''
+    const framework = frameworkStateOf(world, name)
+    if (reply?.kind !== 'accept' || framework.scheduler === 'global') return []
+    return [...explainPlacementChoice(framework, identities.get(name), parts, reply.launches)]
   })
 }
 

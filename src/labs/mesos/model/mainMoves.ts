@@ -45,8 +45,7 @@ export const selectMovesOfCluster =
       const phases = [
         received !== undefined && (received !== 'runTask' || lastLaunches.get(node) === index) && 'landing',
         sentKinds.includes('offer') && 'changing',
-        // A task's card has already left with the framework's reply.
-        sentKinds.some((sentKind) => sentKind !== undefined && sentKind !== 'runTask') && 'settingOut',
+        sentKinds.some((sentKind) => sentKind !== undefined) && 'settingOut',
       ] as const
       return phases.flatMap((phase) => (phase ? { step: index, phase } : []))
     })

@@ -1,5 +1,6 @@
 import { groups } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { formatTruncatedNameList, type MesosMessage } from '../../../protocols/mesos/messages.ts'
 import { copyResources, type Resources } from '../../../protocols/mesos/resources.ts'
 import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
@@ -14,8 +15,10 @@ export interface FrameworkTaskLine {
   /** From the longest version to the shortest. */
   readonly texts: readonly string[]
   readonly isActive?: boolean
-  /** The resources of the single task, while it waits. */
+  /** The resources of the single task, until the master has received it. */
   readonly demand?: Resources | undefined
+  /** Names the agents that store the input of a task with a `demand`. */
+  readonly input?: string | undefined
 }
 
 /**
@@ -36,7 +39,10 @@ export function listFrameworkTaskLines(
   const isIncomplete = blocked && entries.some(([, { state }]) => state === 'waiting')
   const statusOf = (task: FrameworkTask) =>
     isIncomplete && task.state === 'running' ? 'blocked' : statusOfTask(world, task)
-  if (entries.length <= maxLines)
+  if (entries.length <= maxLines) {
+    const inReplies = (world.messagesInFlight(identity.name) as MesosMessage[]).flatMap((message) =>
+      message.kind === 'accept' ? message.launches.map(({ task }) => task) : [],
+    )
     return entries.map(([name, task]) => {
       const status = findUnreportedEnd(world, identity.name, name, task) ?? statusOf(task)
       const isActive = status === 'assigned' || status === 'running'
@@ -54,13 +60,42 @@ export function listFrameworkTaskLines(
       }
       if (status === 'lost' || status === 'ended')
         texts.unshift(`${status} ${place} (unreported)`, `${status} (unreported)`)
-      const demand = status === 'waiting' ? copyResources(task) : undefined
-      return { task: formatMesosTaskLabel(identity, name, task.job), texts: [...texts, status], isActive, demand }
+      const isChosen = status === 'assigned' && inReplies.includes(name)
+      if (isChosen) texts.unshift(`${needs} → ${task.agent}`)
+      const demand = status === 'waiting' || isChosen ? copyResources(task) : undefined
+      const input =
+        demand && files && task.prefers.length > 0 ? `input on ${formatTruncatedNameList(task.prefers)}` : undefined
+      return {
+        task: formatMesosTaskLabel(identity, name, task.job),
+        texts: [...texts, status],
+        isActive,
+        demand,
+        input,
+      }
     })
-  const lines = groups(Object.values(tasks), ({ job }) => job, statusOf).flatMap(([job, statuses]) =>
-    statuses.map(([status, { length }]) => ({ texts: [`${job === null ? '' : `${job}: `}${length} ${status}`] })),
+  }
+  const lines = groups(
+    entries,
+    ([, { job }]) => job,
+    ([, task]) => statusOf(task),
+  ).flatMap(([job, statuses]) =>
+    statuses.map(([status, group]) => {
+      const count = `${job === null ? '' : `${job}: `}${group.length} ${status}`
+      const sizes = status === 'waiting' ? formatTaskSizes(group.map(([, task]) => task)) : undefined
+      return {
+        texts: sizes ? [`${count} (${sizes})`, ...(job === null ? [`Waiting: ${sizes}`, sizes] : []), count] : [count],
+      }
+    }),
   )
-  return lines.length <= maxLines ? lines : [{ texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] }]
+  if (lines.length <= maxLines) return lines
+  return [{ texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] }]
+}
+
+/** Returns “3 × 2 CPUs, 4 GB”, or a list of such sizes. */
+function formatTaskSizes(tasks: readonly Resources[]): string {
+  return groups(tasks, (task) => formatResourcesInWords(task))
+    .map(([size, { length }]) => (length > 1 ? `${length} × ${size}` : size))
+    .join('; ')
 }
 
 /** An agent that stores the file of a job shows only that file. */
@@ -91,8 +126,14 @@ function statusOfTask(world: MesosWorld, { state, agent }: FrameworkTask): strin
   return state === 'running' && !isNodeUp(world, agent ?? '') ? 'lost' : state
 }
 
-/** Names the waiting tasks, for a card that has no space for lines: "P2 waits", or else "3 waiting". */
+/** Describes the waiting tasks, for a card that has no space for lines. The versions with their sizes come first. */
 export function summarizeWaitingTasks(world: MesosWorld, identity: FrameworkStyle): string[] {
-  const labels = listFrameworkTaskLines(world, identity, Infinity).flatMap(({ task, demand }) => (demand ? [task] : []))
-  return labels.length === 0 ? [] : [labels.length === 1 ? `${labels[0]} waits` : `${labels.length} waiting`]
+  const waiting = Object.entries(frameworkStateOf(world, identity.name).tasks).filter(
+    ([, { state }]) => state === 'waiting',
+  )
+  const [first] = waiting
+  if (first === undefined) return []
+  const sizes = formatTaskSizes(waiting.map(([, task]) => task))
+  const label = formatMesosTaskLabel(identity, first[0], first[1].job)
+  return waiting.length === 1 ? [`${label}: ${sizes}`, sizes, `${label} waits`] : [sizes, `${waiting.length} waiting`]
 }

@@ -93,7 +93,7 @@ export function chooseMesosKeySteps(run: FinishedMesosRun): StoryStep[] {
 /** Returns a more specific reason for a framework's choice of agents, if there is one. */
 function explainPlacement(
   { recording }: FinishedMesosRun,
-  { index, sent, node }: Step,
+  { index, sent, node, input }: Step,
   isRetry: boolean,
 ): string | undefined {
   const launches = sent
@@ -103,7 +103,11 @@ function explainPlacement(
   if (crashed)
     return `. Agent ${crashed.agent} has crashed, but the offer still lists it, and the framework relies on the offer`
   if (isRetry || launches.length === 0) return undefined
-  const { tasks } = frameworkStateOf(recording.frame(index), String(node))
+  const { tasks, policy, scheduler } = frameworkStateOf(recording.frame(index), String(node))
+  const offer = input as MesosMessage | undefined
+  const hasChoice = policy !== 'manual' && scheduler === undefined && offer?.kind === 'offer' && offer.parts.length > 1
+  if (hasChoice && launches.every(({ task }) => tasks[task]?.prefers.length === 0))
+    return '. The framework gives each task the next offered agent that has enough room'
   if (!launches.every(({ task, agent }) => tasks[task]?.prefers.includes(agent))) return undefined
   return `, so ${launches.length === 1 ? 'the' : 'each'} task gets an agent that it prefers (data locality)`
 }

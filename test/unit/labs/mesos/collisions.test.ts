@@ -73,7 +73,8 @@ const overlapsBetween = (boxes, others) =>
 
 function findCollisions(run, cursor: number, size): string[] {
   const { layout, marks } = layOutMesosFrame(run, cursor, size)
-  const texts = textBoxesOf(marks)
+  // A card is invisible until the master has received its tasks.
+  const texts = textBoxesOf({ ...marks, taskCards: marks.taskCards.filter(({ launches }) => launches[0].isForwarded) })
   const cards = marks.diagram
     ? []
     : [

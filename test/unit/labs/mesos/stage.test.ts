@@ -85,7 +85,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
 
   test('a task is “assigned” until its framework gets a status update, even if it already runs', () => {
     const started = lecture.steps.findLast(({ input }) => input?.kind === 'runTask').index
-    for (const step of [at('accept(MPI)'), started])
+    for (const step of [acceptArrives('MPI'), started])
       expect(layOutMesosFrame(lecture, step).marks.frameworks.flatMap(taskLinesOf)).toContain('M1 assigned to S1')
   })
 
@@ -182,6 +182,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
       'MPI landing',
       'MPI settingOut',
       'master landing',
+      'master settingOut',
       'S1 landing',
     ])
   })

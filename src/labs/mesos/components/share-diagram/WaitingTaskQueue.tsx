@@ -2,6 +2,7 @@ import { firstTextThatFits } from '../../../../scene/graphics/firstTextThatFits.
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { clamp, type PixelRect, padRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { paintLine } from '../../../../scene/graphics/tones.ts'
+import { FigureArrow, type FigureArrowProps } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import {
   type DominantShareDiagramLayout,
@@ -12,7 +13,7 @@ import {
 import { getShareBarPart } from '../../layout/shareBar.ts'
 import { getFrameworkTone } from '../../model/frameworkStyle.ts'
 import { formatResourcesInWords } from '../../text.ts'
-import { MesosBareNode, MesosDottedArrow, MesosTaskChip } from '../figureParts.tsx'
+import { MesosBareNode, MesosTaskChip, PATH_AHEAD } from '../figureParts.tsx'
 import styles from '../MesosFigure.module.css'
 
 /** Draws a framework's name, the demand of its tasks, and its waiting tasks. */
@@ -38,6 +39,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   const blank = Math.max(0, Math.min(titleY - 12, head.y) - box.y)
   const needs = demand && formatResourcesInWords(demand)
   const demands = needs ? [`Each task needs ${needs.replace(/, (?!.*, )/, ' and ')}.`, `${needs} per task`, needs] : []
+  const arrow = slot && !decline && chips.length > 0 && layOutArrowToSlot(head, slot, diagram.area, size)
   return (
     <>
       <MesosBareNode node={framework} box={padRect({ ...box, y: box.y + blank, height: box.height - blank }, 4)}>
@@ -97,13 +99,18 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
           strokeDasharray="6 4"
         />
       )}
-      {slot && !decline && chips.length > 0 && <NextTaskArrow area={diagram.area} {...{ head, slot, size }} />}
+      {arrow && <FigureArrow {...PATH_AHEAD} {...arrow} />}
     </>
   )
 }
 
 /** Points from a framework's first waiting task to its dashed slot. The arrow is straight if the slot is opposite. */
-function NextTaskArrow({ head, slot, area, size }: Record<'head' | 'slot' | 'area', PixelRect> & { size: number }) {
+function layOutArrowToSlot(
+  head: PixelRect,
+  slot: PixelRect,
+  area: PixelRect,
+  size: number,
+): FigureArrowProps | undefined {
   const isDownward = slot.y > head.y
   const from = { x: rectCenter(head).x, y: isDownward ? head.y + head.height + 6 : head.y - 6 }
   const inset = Math.min(24, slot.width / 2)
@@ -111,25 +118,17 @@ function NextTaskArrow({ head, slot, area, size }: Record<'head' | 'slot' | 'are
     x: clamp(from.x, slot.x + inset, slot.x + slot.width - inset),
     y: isDownward ? slot.y - 4 : slot.y + slot.height + 4,
   }
-  if (Math.abs(to.y - from.y) < 20) return null
+  if (Math.abs(to.y - from.y) < 20) return undefined
   const turn = from.y + 0.35 * (to.y - from.y)
   // The label is on the side of the arrowhead that the line does not come from, if there is space.
   const isLabelLeft = to.x < from.x
   const hasLabel = (isLabelLeft ? to.x - area.x : area.x + area.width - to.x) > 90
-  return (
-    <>
-      <MesosDottedArrow from={from} via={to.x === from.x ? [] : [from, to].map(({ x }) => ({ x, y: turn }))} to={to} />
-      {hasLabel && (
-        <FigureText
-          x={to.x + (isLabelLeft ? -16 : 16)}
-          y={(from.y + to.y) / 2}
-          text="next task"
-          size={size}
-          tone="message"
-          anchor={isLabelLeft ? 'end' : 'start'}
-          weight={650}
-        />
-      )}
-    </>
-  )
+  const via = to.x === from.x ? [] : [from, to].map(({ x }) => ({ x, y: turn }))
+  const labelAt = { x: to.x + (isLabelLeft ? -16 : 16), y: (from.y + to.y) / 2 }
+  return {
+    path: { corners: [from, ...via, to] },
+    label: hasLabel
+      ? { ...labelAt, text: 'next task', size, anchor: isLabelLeft ? 'end' : 'start', weight: 650 }
+      : undefined,
+  }
 }

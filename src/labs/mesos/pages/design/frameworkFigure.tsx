@@ -4,8 +4,9 @@ import {
   placeExampleJobs,
 } from '../../../../page-models/mesos/design/frameworkModel.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
-import { type MesosDesignFigure, PANEL_TEXT, PanelArrow, PanelBox, PanelHeading } from './panel.tsx'
+import { type MesosDesignFigure, PANEL_TEXT, PanelBox, PanelHeading, straightPanelPath } from './panel.tsx'
 
 /** Shows a framework with its jobs beside the cluster, before or after it places their tasks (CS162 slide 49). */
 export function buildJobsAndExecutorsFigure(isPlaced: boolean): MesosDesignFigure {
@@ -45,7 +46,7 @@ function FrameworkPanel({ isPlaced }: { isPlaced: boolean }) {
           ))}
         </g>
       ))}
-      <PanelArrow x={272} y={298} length={40} down />
+      <FigureArrow path={straightPanelPath(272, 298, 40, 'down')} width={2.5} />
       <PanelBox
         x={20}
         y={340}
@@ -54,7 +55,7 @@ function FrameworkPanel({ isPlaced }: { isPlaced: boolean }) {
         title="Framework scheduler"
         note="Hadoop calls it the JobTracker"
       />
-      {isPlaced && <PanelArrow x={524} y={384} length={90} toNextPanel />}
+      {isPlaced && <FigureArrow path={straightPanelPath(524, 384, 90)} width={2.5} data-to-next-panel />}
     </>
   )
 }

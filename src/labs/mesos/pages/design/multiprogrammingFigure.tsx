@@ -5,16 +5,17 @@ import {
   getTwoFrameworkStatusAt,
   type TwoFrameworkRun,
 } from '../../../../page-models/mesos/design/partitionModel.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import {
   type MesosDesignFigure,
   PANEL_NODE_SIZE,
   PANEL_TEXT,
-  PanelArrow,
   PanelBox,
   PanelHeading,
   PanelLegendItem,
   PanelNode,
+  straightPanelPath,
 } from './panel.tsx'
 
 /**
@@ -56,7 +57,7 @@ function NodesPanel({ run, now_s, hasMesos }: { run: TwoFrameworkRun; now_s: num
           <PanelBox width={widthOfNodes(2)} height={82} />
           <PanelLegendItem x={16} y={26} name={name} />
           <FigureText {...PANEL_TEXT.muted} x={16} y={58} text={formatCount(waiting[name] ?? 0, 'waiting task')} />
-          {hasMesos && <PanelArrow x={widthOfNodes(2) / 2} y={82} length={32} down />}
+          {hasMesos && <FigureArrow path={straightPanelPath(widthOfNodes(2) / 2, 82, 32, 'down')} width={2.5} />}
         </g>
       ))}
       {hasMesos && (
@@ -64,7 +65,10 @@ function NodesPanel({ run, now_s, hasMesos }: { run: TwoFrameworkRun; now_s: num
       )}
       {nodes.map(({ name, tasks }, i) => (
         <g key={name} transform={`translate(${nodeX(i)} 0)`}>
-          <PanelArrow x={PANEL_NODE_SIZE / 2} y={arrowTop} length={NODE_TOP - arrowTop - 2} down />
+          <FigureArrow
+            path={straightPanelPath(PANEL_NODE_SIZE / 2, arrowTop, NODE_TOP - arrowTop - 2, 'down')}
+            width={2.5}
+          />
           <PanelNode x={0} y={NODE_TOP} tasks={tasks} />
           <FigureText
             {...PANEL_TEXT.plain}

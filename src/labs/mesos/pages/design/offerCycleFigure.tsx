@@ -1,16 +1,17 @@
 import { CPUS_IN_EXAMPLE_CLUSTER, getStatusBeforeOffer } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
 import { type Point, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { LabeledBox } from '../../../../ui/marks/LabeledBox.tsx'
 import {
   type MesosDesignFigure,
   PANEL_PAINT,
   PANEL_TEXT,
-  PanelArrow,
   PanelBox,
   PanelLegendItem,
   PanelNode,
+  straightPanelPath,
 } from './panel.tsx'
 
 /** Each step has a title and two lines. */
@@ -70,14 +71,14 @@ export function buildOfferCycleFigure(): MesosDesignFigure {
         </g>
       ))}
       <NumberedLabel x={284} y={102} step={2} text="offer" />
-      <PanelArrow x={250} y={130} length={158} />
+      <FigureArrow path={straightPanelPath(250, 130, 158)} width={2.5} />
       <g transform="translate(402 164) scale(-1 1)">
-        <PanelArrow x={0} y={0} length={152} />
+        <FigureArrow path={straightPanelPath(0, 0, 152)} width={2.5} />
       </g>
       <NumberedLabel x={284} y={192} step={3} text="tasks" />
-      <PanelArrow x={20} y={306} length={96} up />
+      <FigureArrow path={straightPanelPath(20, 306, 96, 'up')} width={2.5} />
       <NumberedLabel x={50} y={260} step={1} text="reports" />
-      <PanelArrow x={210} y={210} length={96} down />
+      <FigureArrow path={straightPanelPath(210, 210, 96, 'down')} width={2.5} />
       <NumberedLabel x={240} y={260} step={4} text="tasks start on the agents" />
       {nodes.map(({ name, tasks }, i) => (
         <PanelNode key={name} x={2 + i * 148} y={314} tasks={tasks} />

@@ -86,27 +86,17 @@ export function PanelHeading({ title, subtitle }: { title: string; subtitle?: st
   )
 }
 
-interface PanelArrowProps extends Point {
-  length: number
-  down?: boolean
-  up?: boolean
-  /** Whether the arrow points to the other panel. It is then hidden in a narrow box, where the panels are stacked. */
-  toNextPanel?: true
-}
+const DIRECTIONS = { right: [1, 0], down: [0, 1], up: [0, -1] } as const
 
-/** An arrow that points right, down or up from (x, y). */
-export function PanelArrow({ x, y, length, down, up, toNextPanel }: PanelArrowProps) {
-  return (
-    <g
-      {...paintLine('plain', 2.5)}
-      fill="var(--ink-2)"
-      data-to-next-panel={toNextPanel}
-      transform={`translate(${x} ${y}) rotate(${up ? -90 : down ? 90 : 0})`}
-    >
-      <path d={`M0 0H${length - 10}`} />
-      <path d={`M${length - 2} 0l-11 -6v12z`} />
-    </g>
-  )
+/** Returns the path of a straight arrow that starts at (x, y). */
+export function straightPanelPath(x: number, y: number, length: number, direction: keyof typeof DIRECTIONS = 'right') {
+  const [dx, dy] = DIRECTIONS[direction]
+  return {
+    corners: [
+      { x, y },
+      { x: x + dx * length, y: y + dy * length },
+    ],
+  }
 }
 
 /**

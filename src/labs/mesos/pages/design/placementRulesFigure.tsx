@@ -1,17 +1,18 @@
 import { getStatusAtNewRule } from '../../../../page-models/mesos/design/partitionModel.ts'
 import { listPlacementRules } from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import type { NewPlacementRuleStage } from '../../../../page-models/mesos/design/urlState.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import {
   DESIGN_PANEL_SIZE,
   type MesosDesignFigure,
   PANEL_TEXT,
-  PanelArrow,
   PanelBox,
   PanelCpuGrid,
   PanelHeading,
   PanelLegendItem,
   PanelNode,
+  straightPanelPath,
 } from './panel.tsx'
 
 type Rules = ReturnType<typeof listPlacementRules>
@@ -87,7 +88,7 @@ function FrameworksPanel({ rules, isMesos }: { rules: Rules; isMesos: boolean })
           <g data-to-next-panel transform="translate(-78 42)">
             <FigureText {...PANEL_TEXT.muted} x={0} y={-18} anchor="middle" text={isMesos ? 'offers' : 'its tasks'} />
             <g transform={`scale(${isMesos ? 1 : -1} 1)`}>
-              <PanelArrow x={-70} y={0} length={140} />
+              <FigureArrow path={straightPanelPath(-70, 0, 140)} width={2.5} />
             </g>
           </g>
         </g>
@@ -167,7 +168,10 @@ function SchedulerPanel({ rules, nodes, isMesos, paused }: SchedulerPanelProps) 
               />
             </g>
           ))}
-      <PanelArrow x={365} y={isMesos ? 310 : bottom + 4} length={306 - bottom} up={isMesos} down />
+      <FigureArrow
+        path={straightPanelPath(365, isMesos ? 310 : bottom + 4, 306 - bottom, isMesos ? 'up' : 'down')}
+        width={2.5}
+      />
       <FigureText
         {...PANEL_TEXT.muted}
         x={350}

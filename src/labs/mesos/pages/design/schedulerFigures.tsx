@@ -10,9 +10,17 @@ import {
 } from '../../../../page-models/mesos/design/schedulerInputs.ts'
 import { getSchedulerRunResult } from '../../../../page-models/mesos/schedulers/runs.ts'
 import { formatResourceShare } from '../../../../protocols/mesos/resources.ts'
+import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { describeTimePerSchedulingDecision, SCHEDULER_RUN_LABELS } from '../schedulers/labels.ts'
-import { type MesosDesignFigure, PANEL_TEXT, PanelArrow, PanelBox, PanelHeading, PanelLegendItem } from './panel.tsx'
+import {
+  type MesosDesignFigure,
+  PANEL_TEXT,
+  PanelBox,
+  PanelHeading,
+  PanelLegendItem,
+  straightPanelPath,
+} from './panel.tsx'
 import { ScheduleGanttPanel } from './ScheduleGanttPanel.tsx'
 
 const FRAMEWORK_INPUTS = ALL_SCHEDULING_INPUTS.filter(({ source }) => source === 'framework')
@@ -64,7 +72,7 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
           />
           <FigureText {...PANEL_TEXT.strong} x={14} y={23} text={name} />
           <FigureText {...PANEL_TEXT.muted} x={14} y={50} text={example} />
-          <PanelArrow x={314} y={36} length={52} />
+          <FigureArrow path={straightPanelPath(314, 36, 52)} width={2.5} />
         </g>
       ))}
       <PanelBox x={370} y={46} width={166} height={396} />
@@ -77,7 +85,7 @@ function GlobalInputsPanel({ marksFrameworkInputs }: { marksFrameworkInputs: boo
         maxLines={2}
         anchor="middle"
       />
-      <PanelArrow x={538} y={244} length={56} toNextPanel />
+      <FigureArrow path={straightPanelPath(538, 244, 56)} width={2.5} data-to-next-panel />
     </>
   )
 }
@@ -104,14 +112,14 @@ function TwoLevelPanel() {
       {MESOS_MASTER_SCHEDULING_INPUTS.map(({ name }, i) => (
         <g key={name} transform={`translate(${2 + i * 280} 46)`}>
           <PanelBox look="inner" width={268} height={48} label={name} />
-          <PanelArrow x={134} y={50} length={32} down />
+          <FigureArrow path={straightPanelPath(134, 50, 32, 'down')} width={2.5} />
         </g>
       ))}
       <PanelBox x={2} y={130} width={548} height={64} title="Mesos master" />
       <FigureText {...PANEL_TEXT.plain} x={276} y={226} anchor="middle" text="offers free resources" />
       {WORKLOAD_FRAMEWORK_NAMES.map((framework, i) => (
         <g key={framework} transform={`translate(${2 + i * 280} 260)`}>
-          <PanelArrow x={134} y={-64} length={62} down />
+          <FigureArrow path={straightPanelPath(134, -64, 62, 'down')} width={2.5} />
           <PanelBox width={268} height={184} />
           <PanelLegendItem x={16} y={28} name={framework} label={`${framework} scheduler`} />
           <PanelBox look="marked" x={12} y={54} width={244} height={118} />

@@ -1,0 +1,104 @@
+import { type MouseEvent, useRef } from 'react'
+import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import {
+  formatAmountInWords,
+  formatResourcesInWords,
+  resourceAmount,
+  resourceKindsOf,
+} from '../../../protocols/mesos/resources.ts'
+import { layOutCard } from '../../../scene/graphics/cardLayout.ts'
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
+import type { Point } from '../../../scene/graphics/geometry.ts'
+import { useStepAnimation } from '../../../ui/hooks/useStepAnimation.ts'
+import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
+import { FigureCard, type FigureCardBody } from '../../../ui/marks/FigureCard.tsx'
+import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { MESOS_ARROW_GAP } from '../layout/capsules.ts'
+import { heightOfResourceCells } from '../layout/resourceCells.ts'
+import { locateTaskCard, type TaskCardShape } from '../layout/taskCards.ts'
+import { getFrameworkColors } from '../model/frameworkStyle.ts'
+import { PATH_AHEAD } from './figureParts.tsx'
+import styles from './MesosFigure.module.css'
+import { ResourceCells } from './ResourceCells.tsx'
+
+export type MesosMessageOpener = (message: MessageId, at: Point) => void
+
+const AMOUNT_LINE_HEIGHT = 15
+
+/** Draws tasks that are in flight to an agent. Their message draws the path behind them. */
+export function MesosTaskCard({ card, onOpen }: { card: TaskCardShape; onOpen: MesosMessageOpener | undefined }) {
+  const { place, launches, identity, titles, amount, box, scale } = card
+  const [{ record, look, isForwarded }] = launches
+  const { density, middle } = place
+  const { ink, tint } = getFrameworkColors(identity)
+  const group = useRef<SVGGElement>(null)
+  useStepAnimation((animation) => {
+    const at = locateTaskCard(card, animation)
+    const transform = at ? `translate(${at.x - box.x} ${at.y - box.y})` : ''
+    if (group.current === null || group.current.getAttribute('transform') === transform) return
+    group.current.setAttribute('transform', transform)
+    group.current.style.visibility = at ? 'visible' : 'hidden'
+  })
+  // The cells are in line with the agent's cells, on which they will land.
+  const cellsY = middle - heightOfResourceCells(scale) / 2
+  const cellsBottom = cellsY + heightOfResourceCells(scale)
+  const { bodyBox } = layOutCard(box, { title: titles, density })
+  const bodies = [
+    [formatResourcesInWords(amount)],
+    resourceKindsOf(amount).map((kind) => formatAmountInWords(kind, resourceAmount(amount, kind))),
+  ].map(
+    (lines): FigureCardBody => ({
+      width: Math.max(...lines.map((line) => estimateTextWidth(line, 13))) - density.padding / 2,
+      height: cellsBottom - bodyBox.y + lines.length * AMOUNT_LINE_HEIGHT,
+      draw: ({ x, y, height }) =>
+        lines.map((line, i) => {
+          const lineY = (cellsBottom + y + height) / 2 + AMOUNT_LINE_HEIGHT * (i - (lines.length - 1) / 2)
+          return <FigureText key={line} x={x} y={lineY} text={line} size={13} weight={550} fill={ink} />
+        }),
+    }),
+  )
+  const tip = { x: place.box.x + place.box.width + MESOS_ARROW_GAP, y: middle }
+  const open = (event: MouseEvent) => {
+    event.preventDefault()
+    onOpen?.(record.id, { x: event.clientX, y: event.clientY })
+  }
+  return (
+    <>
+      {isForwarded && (
+        <FigureArrow
+          {...PATH_AHEAD}
+          data-sent-now={look.sentNow}
+          path={{ corners: [{ x: box.x, y: middle }, tip] }}
+          label={{
+            x: (tip.x + box.x) / 2,
+            y: middle - 18,
+            text: ['run'],
+            width: box.x - tip.x - 8,
+            size: 14,
+            font: 'code',
+            weight: 600,
+          }}
+        />
+      )}
+      <FigureCard
+        ref={group}
+        {...{ box, density, bodies }}
+        title={titles}
+        frame={{ fill: tint, stroke: ink, strokeWidth: 2.5 }}
+        visibility={isForwarded ? undefined : 'hidden'}
+        className={styles.clickable}
+        data-task-card={place.name}
+        data-message={record.id}
+        onClick={open}
+        onContextMenu={open}
+      >
+        <ResourceCells
+          x={bodyBox.x}
+          y={cellsY}
+          groups={[{ id: 'task', use: 'task', amount, identity }]}
+          scale={scale}
+        />
+      </FigureCard>
+    </>
+  )
+}

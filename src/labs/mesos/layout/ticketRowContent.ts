@@ -1,0 +1,104 @@
+import { type Resources, sumResources } from '../../../protocols/mesos/resources.ts'
+import { layOutCard } from '../../../scene/graphics/cardLayout.ts'
+import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
+import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
+import { chooseDensityForBody } from './cardDensity.ts'
+import { fitResourceCells, heightOfResourceCells, MIN_RESOURCE_CELL_WIDTH } from './resourceCells.ts'
+import type { OfferTicketRow } from './ticketRows.ts'
+
+/** The space above a row's title, into which the title of the whole ticket reaches. */
+const TAB_OVERHANG = 8
+/** The content of a higher row is centered. */
+const FULL_ROW_HEIGHT = 136
+const MIN_CLEAR_CELL_WIDTH = 11
+const UNIT_LABEL = { width: 38, height: 15 } as const
+const CELL_PITCH = { min: 9, max: 24 } as const
+const CELLS_MARGIN = 3
+const NOTE_HEIGHT = 17
+/** The size of a row with “16 CPUs, 16 GB free” beside its name, labeled cells and two notes. */
+const PREFERRED_BODY = { width: 180, height: 2 * (UNIT_LABEL.height + CELLS_MARGIN + NOTE_HEIGHT) } as const
+
+/** Returns the versions of a row's cells, fullest first. `indent` is the width of the units in front of the cells. */
+function listCellVersions(amounts: readonly Resources[], width: number, maxPitch: number) {
+  const bare = fitResourceCells(amounts, width + 3, CELL_PITCH.min, maxPitch)
+  const labeled = fitResourceCells(
+    amounts,
+    width + 3 - UNIT_LABEL.width,
+    UNIT_LABEL.height,
+    Math.max(maxPitch, UNIT_LABEL.height),
+  )
+  // The units are left out if they would squeeze the cells into slivers.
+  const hasSlivers = labeled.rows.some(
+    ({ unit }, i) => unit < MIN_CLEAR_CELL_WIDTH && (bare.rows[i]?.unit ?? 0) >= MIN_RESOURCE_CELL_WIDTH,
+  )
+  return [
+    ...(hasSlivers ? [] : [{ scale: labeled, indent: UNIT_LABEL.width }]),
+    { scale: bare, indent: 0 },
+    { scale: fitResourceCells(amounts, width + 3, CELL_PITCH.min, CELL_PITCH.min), indent: 0 },
+  ]
+}
+
+/** Returns the box that the content of a row may use, and its density. */
+export function layOutTicketRowFrame(row: PixelRect) {
+  const height = Math.min(row.height, Math.max(FULL_ROW_HEIGHT, 0.6 * row.height))
+  const box = { ...row, y: row.y + (row.height - height) / 2 + TAB_OVERHANG, height: height - TAB_OVERHANG }
+  return { box, density: chooseDensityForBody(box, PREFERRED_BODY) }
+}
+
+/**
+ * Places the amount, the cells and the notes of a row. In a low row, the cells shrink first, then the rejected tasks
+ * are left out, and then the cells.
+ *
+ * @param isOnlySubject Whether the step is about this row alone. Its cells are then enlarged if they are too small or
+ * highlighted.
+ */
+export function layOutTicketRowContent(row: OfferTicketRow, capacities: readonly Resources[], isOnlySubject: boolean) {
+  const { box, density } = layOutTicketRowFrame(row.box)
+  const { title, note, bodyBox } = layOutCard(box, { title: row.name, note: row.amounts, density })
+  const { x, width } = bodyBox
+  // The amount gets a line of its own if it does not fit beside the name.
+  const amountHeight = note.text === '' && bodyBox.height >= NOTE_HEIGHT ? NOTE_HEIGHT : 0
+  const amountAt = amountHeight > 0 ? { x, y: bodyBox.y + amountHeight / 2 } : { x: note.x, y: title.y }
+  const amount = firstTextThatFits([...row.amounts, row.cpuAmount], x + width - amountAt.x, density.textSize) ?? ''
+
+  const shared = listCellVersions(
+    capacities,
+    width,
+    clamp(bodyBox.height / 6, MIN_CLEAR_CELL_WIDTH + 1, CELL_PITCH.max),
+  )
+  const isTooSmall = shared[0]?.scale.rows.some(({ unit }) => unit < MIN_CLEAR_CELL_WIDTH)
+  const isEnlarged = isOnlySubject && (isTooSmall || row.isHighlighted)
+  const own = isEnlarged
+    ? listCellVersions([sumResources(row.cells.map((cell) => cell.amount))], width, CELL_PITCH.max)
+    : []
+  const cellVersions = [...own.slice(0, -1), ...shared]
+  const chosen = row.verdicts.filter(({ isChosen }) => isChosen)
+  const summary = [{ texts: row.notes, isChosen: row.acceptedBy !== undefined }]
+  const bodies = [cellVersions, [undefined]].flatMap((versions) =>
+    [row.verdicts, chosen, summary]
+      .filter((notes) => notes.length > 0)
+      .flatMap((notes) =>
+        versions.map((cells) => {
+          const cellsHeight = cells ? heightOfResourceCells(cells.scale) + 2 * CELLS_MARGIN : 0
+          return { cells, cellsHeight, notes, height: amountHeight + cellsHeight + notes.length * NOTE_HEIGHT }
+        }),
+      ),
+  )
+  const { body } = layOutCard(box, { title: row.name, density, bodies })
+  const top = bodyBox.y + amountHeight
+  const notesTop = top + (body?.cellsHeight ?? 0)
+  const notePitch = Math.min(density.lineHeight, (bodyBox.y + bodyBox.height - notesTop) / (body?.notes.length ?? 1))
+  return {
+    box,
+    density,
+    x,
+    width,
+    amount: { ...amountAt, text: amount },
+    bars: body?.cells && { x: x + body.cells.indent, y: top + CELLS_MARGIN, scale: body.cells.scale },
+    notes: (body?.notes ?? []).map(({ texts, isChosen }, i) => ({
+      texts,
+      isChosen,
+      y: notesTop + (i + 0.5) * notePitch,
+    })),
+  }
+}
