@@ -20,6 +20,8 @@ const CELL_PITCH = { min: 9, max: 16 } as const
 const PREFERRED_BODY_WIDTH = 170
 /** The layout reserves a line for each task of a framework, up to this many lines. */
 const MAX_RESERVED_LINES = 3
+/** A longer list is harder to read than a count for each job. */
+const MAX_LINES = 5
 
 const heightOfReservedLines = (taskCount: number) => Math.min(taskCount, MAX_RESERVED_LINES) * LINE_PITCH.min
 
@@ -41,7 +43,7 @@ export function layOutFrameworkTasks(
   listLines: (maxLines: number) => readonly FrameworkTaskLine[],
 ): FrameworkTaskBox[] {
   const { bodyBox } = layOutCard(card, { title: '', density })
-  const lines = listLines(Math.floor(bodyBox.height / LINE_PITCH.min))
+  const lines = listLines(Math.min(MAX_LINES, Math.floor(bodyBox.height / LINE_PITCH.min)))
   const demands = lines.flatMap(({ demand }) => demand ?? [])
   const blocks = [CELL_PITCH.max, 13, CELL_PITCH.min].map((maxPitch) => {
     const scale = fitResourceCells(demands, bodyBox.width - 2 * TASK_BLOCK.padding, CELL_PITCH.min, maxPitch)

@@ -133,7 +133,7 @@ export function buildOfferTicketRows(
   })
 }
 
-/** Explains the replies that are in flight. Under a global scheduler, a framework has no choice to explain. */
+/** Explains the replies that are in flight. A global scheduler, or an offer of one agent, leaves no choice to explain. */
 function listVerdictsOfReplies(
   world: MesosWorld,
   offered: ReadonlyMap<string, OfferedPart>,
@@ -143,7 +143,7 @@ function listVerdictsOfReplies(
   return [...groupBy(openParts, ({ reply }) => reply)].flatMap(([reply, parts]) => {
     const name = parts[0]?.framework ?? ''
     const framework = frameworkStateOf(world, name)
-    if (reply?.kind !== 'accept' || framework.scheduler === 'global') return []
+    if (reply?.kind !== 'accept' || framework.scheduler === 'global' || parts.length < 2) return []
     return [...explainPlacementChoice(framework, identities.get(name), parts, reply.launches)]
   })
 }

@@ -22,7 +22,7 @@ export interface FrameworkTaskLine {
 }
 
 /**
- * Describes a framework's tasks in at most `maxLines` lines: one line for each task, or else for each job and state, or
+ * Describes a framework's tasks in at most `maxLines` lines: one line for each task, or else for each job, state and size, or
  * else one line for all tasks. With `blocked`, a launched task is blocked while another task waits. With `files`,
  * a finished task says where it read its input.
  */
@@ -74,21 +74,28 @@ export function listFrameworkTaskLines(
       }
     })
   }
-  const lines = groups(
-    entries,
-    ([, { job }]) => job,
-    ([, task]) => statusOf(task),
-  ).flatMap(([job, statuses]) =>
-    statuses.map(([status, group]) => {
-      const count = `${job === null ? '' : `${job}: `}${group.length} ${status}`
-      const sizes = status === 'waiting' ? formatTaskSizes(group.map(([, task]) => task)) : undefined
-      return {
-        texts: sizes ? [`${count} (${sizes})`, ...(job === null ? [`Waiting: ${sizes}`, sizes] : []), count] : [count],
-      }
-    }),
+  const countBy = (keyOfWaiting: (task: FrameworkTask) => string) =>
+    groups(
+      Object.values(tasks),
+      ({ job }) => job,
+      statusOf,
+      (task) => (task.state === 'waiting' ? keyOfWaiting(task) : ''),
+    ).flatMap(([job, statuses]) =>
+      statuses.flatMap(([status, sizes]) => sizes.map(([, group]) => describeTaskGroup(job, status, group))),
+    )
+  return (
+    [countBy((task) => formatResourcesInWords(task)), countBy(() => '')].find(({ length }) => length <= maxLines) ?? [
+      { texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] },
+    ]
   )
-  if (lines.length <= maxLines) return lines
-  return [{ texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] }]
+}
+
+function describeTaskGroup(job: string | null, status: string, group: readonly FrameworkTask[]): FrameworkTaskLine {
+  const prefix = job === null ? '' : `${job}: `
+  const count = `${prefix}${group.length} ${status}`
+  if (status !== 'waiting') return { texts: [count] }
+  const sizes = formatTaskSizes(group)
+  return { texts: [`${prefix}${sizes} waiting`, prefix + sizes, sizes, count] }
 }
 
 /** Returns “3 × 2 CPUs, 4 GB”, or a list of such sizes. */

@@ -106,7 +106,14 @@ describe('on a phone, above a question', () => {
   })
 
   test('many equal tasks share a line that gives their size', () => {
-    const { frameworks } = layOutMesosFrame(runWith([{ cpus: 1, mem_gb: 2, count: 9 }]), 0, size).marks
-    expect(frameworks.flatMap(taskLinesOf)).toEqual(['9 waiting (9 × 1 CPU, 2 GB)'])
+    const { frameworks } = layOutMesosFrame(
+      runWith([
+        { cpus: 1, mem_gb: 2, count: 9 },
+        { cpus: 2, mem_gb: 1, count: 3 },
+      ]),
+      0,
+      size,
+    ).marks
+    expect(frameworks.flatMap(taskLinesOf)).toEqual(['9 × 1 CPU, 2 GB waiting', '3 × 2 CPUs, 1 GB waiting'])
   })
 })
