@@ -60,14 +60,14 @@ export const useLabWithContents = (lab: Lab | undefined): LabWithContents | unde
   useLabResource(contentsResource, lab)
 
 function useLabResource<Part>(resource: LazyLabResource<Part>, lab: Lab | undefined): Part | undefined {
-  const [, setLoaded] = useState(false)
+  const [, setLoadCount] = useState(0)
   const part = lab && resource.loaded.get(lab)
   useEffect(() => {
     // Opening a URL normally loads the resource in advance. Load it here if the scenario was opened in another way, for
     // example from a dropped file.
     if (lab !== undefined && part === undefined) {
       resource.load(lab).then(
-        () => setLoaded((old) => !old),
+        () => setLoadCount((count) => count + 1),
         () => showLoadErrorNotice(`the lab “${lab.title}”`),
       )
     }
