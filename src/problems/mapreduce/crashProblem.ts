@@ -24,7 +24,7 @@ export const workerCrashProblem: ProblemDefinition<WorkerCrashQuestion> = {
     crashed: { label: 'Worker that crashes', width: 140 },
     round: { label: 'Round of the crash', width: 130 },
   },
-  help: 'Each worker runs one task in each round. The reduce tasks start after the last round of map tasks.',
+  help: 'Until the crash, each worker runs one task in each round. The reduce tasks start after the last round of map tasks.',
   parse(fields) {
     const workers = fields.integer('workers', 2, 8)
     const maps = fields.integer('maps', 1, 16)
