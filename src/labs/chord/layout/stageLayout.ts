@@ -33,7 +33,7 @@ export interface ChordStageContent {
   readonly hasDots: boolean
   /** All nodes of the run, so that no node moves when another joins. */
   readonly nodes?: readonly number[]
-  /** Cards stand on the left of the ring, and a panel on its right. `reserved` leaves a panel's place beside the ring empty. */
+  /** Cards stand on the left of the ring, and a panel on its right. `reserved` leaves the panel's place empty. */
   readonly aside: 'cards' | 'panel' | 'reserved' | 'none'
   /** Whether the panel shows the successor lists of several nodes. */
   readonly hasLists?: boolean
@@ -71,12 +71,12 @@ const SUMMARY_WIDTH = { min: 264, max: 340 } as const
 
 /** Returns the largest ring that fits in a box together with its cards or its panel. */
 export function layOutChordStage(box: Size, textScale: number, content: ChordStageContent): ChordStageLayout {
-  if (content.aside === 'reserved') {
-    const withPanel = layOutChordStage(box, textScale, { ...content, aside: 'panel' })
-    return withPanel.aside?.isBelowRing
-      ? layOutChordStage(box, textScale, { ...content, aside: 'none' })
-      : { ...withPanel, aside: undefined }
-  }
+  // A phone has no space to leave empty.
+  if (content.aside === 'reserved')
+    return {
+      ...layOutChordStage(box, textScale, { ...content, aside: isNarrowBox(box) ? 'none' : 'panel' }),
+      aside: undefined,
+    }
   const { bits, virtualNodes, replicas } = content.config
   const timesAsLarge = ({ width, height }: Size) => Math.min(box.width / width, box.height / height)
   const textSpace = createFigureSpace(box, Math.max(textScale, clamp(timesAsLarge(NORMAL_BOX), 1, MAX_ENLARGEMENT)))
