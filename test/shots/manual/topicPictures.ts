@@ -105,7 +105,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
   },
   {
     name: 'mapreduce',
-    show: (page) => openKeyStep(page, '#/mapreduce/mapreduce-word-count', 9),
+    show: (page) => openKeyStep(page, '#/mapreduce/mapreduce-word-count', 8),
     callouts: [
       {
         target: inFigure('[data-split="1"] [data-key] >> nth=-1'),

@@ -57,7 +57,8 @@ function describeActivity(map: MapTaskViewModel, { splits, job }: JobViewModel):
   if (map.lineOf !== undefined) return `Map task ${map.lineOf} reads this text.`
   if (map.pairs === 0) return 'No pairs'
   const isLocal = hosts.includes(worker)
-  if (activity === 'starting') return `Starts on ${worker}, which ${isLocal ? 'stores' : 'must fetch'} split ${index}`
+  if (activity === 'starting')
+    return `Starts on ${worker}, which ${isLocal ? 'stores' : 'must fetch'} split\u00a0${index}`
   if (activity === 'reading') return `Reading split ${index} ${isLocal ? 'from the local disk' : 'over the network'}`
   return activity === 'mapping' ? 'Running map' : ''
 }
