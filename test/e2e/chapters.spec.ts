@@ -181,7 +181,8 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
             if (device === 'laptop') collisions.push(...(await findShifts(stop, j)))
             if (device === 'phone') {
               await waitUntilReady(page)
-              if (keyStep.kind === 'answer') await expectAboveFooter(page, question.explanations(page).last())
+              if (keyStep.kind === 'answer' && stop.beats[j - 1].kind === 'question')
+                await expectAboveFooter(page, question.explanations(page).last())
               collisions.push(...(await findHiddenContent(page, `stop ${i + 1}, screen ${j + 1}`)))
             }
             if (stop.page === 'mesos/live') await expectAboveFooter(page, study.liveSettings(page))
