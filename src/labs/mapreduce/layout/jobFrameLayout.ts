@@ -4,6 +4,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import type { KeyStepSubjects } from '../../../engine/scenario/scenario.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
+import { REDUCER_PLACEMENT_PART } from '../../../narration/mapreduce/placement/placementKeySteps.ts'
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
@@ -107,7 +108,7 @@ export function layOutJobFigureAtStep(
     workers,
     markedKey,
     barrier: hidesBarrier ? undefined : layOutReduceBarrier(shapes, parts.includes('barrier')),
-    hasSubject: parts.some((part) => part !== 'barrier'),
+    hasSubject: parts.some((part) => part !== 'barrier' && part !== REDUCER_PLACEMENT_PART),
     active: new Set(subjects ? parts : activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
     messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),
   }

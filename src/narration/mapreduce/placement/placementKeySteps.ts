@@ -9,10 +9,13 @@ import { isRemoteRead, listTaskPlacements, type TaskPlacement } from './taskPlac
 
 type JobRecording = Recording<MapReduceState>
 
+/** An author's key step with this subject replaces the generated step about the reducers' workers. */
+export const REDUCER_PLACEMENT_PART = 'reducer placement'
+
 /**
  * Returns the key steps that show where the tasks of the first job run: the first map tasks, the last of those that had
  * to wait, the reducers, and the first retry or backup. An author's key step that opens the Machines view replaces the
- * first two, and one that closes it replaces all. One with the same label replaces that step.
+ * first two, and one that closes it replaces all.
  */
 export function choosePlacementKeySteps(
   recording: JobRecording,
@@ -25,16 +28,15 @@ export function choosePlacementKeySteps(
   const maps = choices.includes(true) ? [] : firstAttempts.filter(({ kind }) => kind === 'map')
   const late = maps.filter(({ assignment }) => assignment.sentStep > (maps[0]?.assignment.sentStep ?? 0))
   const repeated = all.find(({ purpose }) => purpose !== 'first')
+  const explainsReducers = written.some(({ subjects }) => subjects?.parts?.includes(REDUCER_PLACEMENT_PART))
   const leaders = {
     Placement: maps[0],
     'Later task': late.findLast(isRemoteRead) ?? late.at(-1),
-    Reducers: firstAttempts.find(({ kind }) => kind === 'reduce'),
+    Reducers: explainsReducers ? undefined : firstAttempts.find(({ kind }) => kind === 'reduce'),
     'New worker': repeated,
   }
   return Object.entries(leaders).flatMap(([label, leader]) =>
-    leader && !written.some((keyStep) => keyStep.label === label)
-      ? describeBatch(recording, leader === repeated ? [leader] : firstAttempts, leader, label)
-      : [],
+    leader ? describeBatch(recording, leader === repeated ? [leader] : firstAttempts, leader, label) : [],
   )
 }
 
