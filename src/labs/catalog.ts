@@ -183,7 +183,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       ],
       'Comparisons and experiments': ['scale-out', 'experiments'],
     },
-    problems: ['mapreduce-shuffle'],
+    problems: ['mapreduce-shuffle', 'mapreduce-network', 'mapreduce-crash'],
     exercises: { exercise: 'MapReduce word count' },
     challenges: ['mapreduce-challenge-backup', 'mapreduce-challenge-again'],
     predict: 'mapreduce-word-count',

@@ -30,7 +30,7 @@ const JOB_FALLBACK_AFTER_CRASH: LabLessons['fallback'] = {
     path: '/mapreduce/mapreduce-average',
     answer: 'Yes. An average of averages is not the true average.',
   },
-  next: { title: 'HDFS', path: '/mapreduce/mapreduce-hdfs-write' },
+  next: { title: 'HDFS', path: '/mapreduce/mapreduce-hdfs-blocks' },
 }
 
 const hasCrash = ({ recording }: MapReduceRun) => recording.steps.some(({ kind }) => kind === 'crash')
@@ -56,6 +56,6 @@ export const mapReduceLessons: LabLessons<MapReduceRun> = {
       answer:
         'The master misses the worker’s heartbeats, marks it dead and runs its tasks on other workers. The output is the same.',
     },
-    next: { title: 'HDFS', path: '/mapreduce/mapreduce-hdfs-write' },
+    next: { title: 'HDFS', path: '/mapreduce/mapreduce-hdfs-blocks' },
   },
 }

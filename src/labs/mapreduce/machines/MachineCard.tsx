@@ -60,7 +60,7 @@ export function MachineContents({ card, scene }: CardProps) {
         const title = formatPlacedTask(task)
         const reason = [
           formatReasonForPlacedTask(task),
-          isRemoteRead(task) ? 'remote' : task.read ? 'local' : 'least busy',
+          isRemoteRead(task) ? 'remote' : task.read ? 'local' : task.runningTasks === 0 ? 'was idle' : 'fewest tasks',
         ]
         const hasCard = scene.messages.some(({ id, small }) => id === task.assignment.id && !small)
         return (

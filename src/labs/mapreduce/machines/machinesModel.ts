@@ -3,17 +3,12 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { Recording } from '../../../engine/record/recording.ts'
 import {
   findAttempt,
+  findWorkerServingSplit,
   listTaskPlacements,
   type TaskPlacement,
 } from '../../../narration/mapreduce/placement/taskPlacements.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
-import {
-  attemptIdFromHdfsClientId,
-  type MapReduceState,
-  type MapReduceTaskKind,
-  type TrackedTaskAttempt,
-} from '../../../protocols/mapreduce/state.ts'
+import type { MapReduceState, MapReduceTaskKind, TrackedTaskAttempt } from '../../../protocols/mapreduce/state.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
 
 type JobRecording = Recording<MapReduceState>
@@ -125,14 +120,7 @@ export function listFileReads({ job, kind, machines }: MachinesModel, recording:
   return tasks.flatMap((task) => {
     const replicas = copies.filter(({ file }) => file.kind === 'split' && file.index === task.task)
     const findOn = (worker: unknown) => replicas.find(({ source }) => source === worker)
-    const replica = findOn(task.worker) ?? findOn(findServingDatanode(recording, task))
+    const replica = findOn(task.worker) ?? findOn(findWorkerServingSplit(recording, task))
     return replica ? { ...replica, task } : []
   })
-}
-
-function findServingDatanode({ messages }: JobRecording, { id, assignment }: TaskPlacement) {
-  return messages.find((record) => {
-    const message = record.message as MapReduceMessage
-    return record.id > assignment.id && message.kind === 'data' && attemptIdFromHdfsClientId(message.reader) === id
-  })?.from
 }

@@ -29,8 +29,8 @@ export function explainRemoteRead({ skipped, hasNewReplicas }: TaskPlacement, is
   if (skipped.length === 0) return 'the master knows of no replica'
   const replicas =
     skipped.length === 1
-      ? `${hasNewReplicas ? 'original' : 'only'} replica is`
-      : `${hasNewReplicas ? 'original ' : ''}replicas are`
+      ? `${hasNewReplicas ? 'original' : 'only'} replica ${isPast ? 'was' : 'is'}`
+      : `${hasNewReplicas ? 'original ' : ''}replicas ${isPast ? 'were' : 'are'}`
   const place = `its ${replicas} on ${listWorkers(skipped)}`
   const groups = Object.entries(SKIP_PHRASES).flatMap(([name, phrases]) => {
     const group = skipped.filter(({ reason }) => reason === name)
