@@ -21,7 +21,7 @@ function headingsOf({ focus, scale, columns }: JobLayout, combiner: boolean, isW
   // While the shuffle is open, it includes the boxes at both ends of its lanes.
   const isShuffleOpen = focus === 'shuffle' && scale === 'boxes'
   // Until reduce runs, a reducer's box only collects pairs. So the barrier lies between these two headings.
-  const isFetching = isShuffleOpen || (focus !== 'output' && columns.result.width > 0)
+  const isFetching = isShuffleOpen || (focus !== 'output' && (scale === 'boxes' || columns.result.width > 0))
   return [
     ['Input', 'input', 'input', ['split']],
     [isWriting ? 'Replicas' : 'Map', 'map', 'map', ['map']],

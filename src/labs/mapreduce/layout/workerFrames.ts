@@ -106,7 +106,9 @@ function describeWorker(frame: Frame<MapReduceState>, { worker, holds, indices, 
   const stores = `stores ${indices.length > 1 ? 'splits' : 'split'} ${formatTruncatedList(indices.map(String), 4)}`
   if (holds === 'split' || tracked === undefined) return [stores, 'stores']
   const running = tracked.maps.length + tracked.reduces.length
-  return [`${stores} · ${running === 0 ? 'idle' : formatCount(running, 'running task')}`, stores]
+  // Beside a finished map task, a running task would seem to be that map task.
+  const noun = tracked.maps.length === 0 ? 'running reducer' : 'running task'
+  return [`${stores} · ${running === 0 ? 'idle' : formatCount(running, noun)}`, stores]
 }
 
 interface WorkerFrameOptions {

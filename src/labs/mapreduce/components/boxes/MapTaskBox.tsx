@@ -45,11 +45,12 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
   const label = isSummary && look === 'again' ? describeRepeatedTask(map) : undefined
   const labelHeight = label ? 1.4 * JOB_TEXT_SIZE : 0
   const body = bodyOfJobBox({ ...box, height: box.height - labelHeight }, layout)
-  const tokens = isOpen ? findOriginsOfPairs(layOutTokensInBody(tokensOfEmittedPairs(map), body), index, drawing) : []
-  const example =
-    props.active && map.partitions === undefined
-      ? tokens.findLast(({ keys, word }) => word && keys[0] === drawing.markedKey)
-      : undefined
+  const pairTokens = isOpen ? layOutTokensInBody(tokensOfEmittedPairs(map), body) : []
+  // Once the output is on the disk, words that still travel would seem to arrive after their own counts.
+  const emitted = map.partitions === undefined ? findOriginsOfPairs(pairTokens, index, drawing) : undefined
+  const example = props.active
+    ? emitted?.findLast(({ keys, word }) => word && keys[0] === drawing.markedKey)
+    : undefined
   const summary = isSummary && (!label || body.height >= 0) ? headingOfPairCount(pairs) : undefined
   return (
     <JobBox
@@ -80,7 +81,7 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
         />
       )}
       {isOpen ? (
-        <ClickableWords words={tokens} />
+        <ClickableWords words={emitted ?? pairTokens} />
       ) : (
         <PairDots
           keys={emission?.lines.flat().map(([key]) => key) ?? []}
