@@ -104,7 +104,7 @@ function createParts(run: ShuffleTraffic, other: ShuffleTraffic, keyCount: numbe
       input: PAIR_COUNT_INPUT,
       expected: remoteCount,
       working: formatSum(({ isRemote }) => isRemote, remoteCount),
-      explanation: `The network carries ${formatCount(remoteCount, 'pair')}, because the reducers read ${localCount} of the ${formatCount(pairCount, 'pair')} from their local disks.`,
+      explanation: `The network carries ${formatCount(remoteCount, 'pair')}, because the reducers read ${localCount === 0 ? 'no pair' : localCount === pairCount ? 'every pair' : `${localCount} of the ${pairCount} pairs`} from their local disks.`,
       diagnose: (value) =>
         explainOnlyMatchingMistake(
           [

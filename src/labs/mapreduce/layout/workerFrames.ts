@@ -52,7 +52,12 @@ const SKIP_LABELS: Readonly<Record<SkipReason, string>> = {
 }
 
 /** Neighboring rows share a frame if it would be the same for both. */
-function planMapFrames({ maps }: JobViewModel, hosts: readonly MapTaskHosts[], { rows }: JobLayout): FramePlan[] {
+function planMapFrames(
+  { maps }: JobViewModel,
+  hosts: readonly MapTaskHosts[],
+  { rows }: JobLayout,
+  hasReasons: boolean,
+): FramePlan[] {
   const plans: FramePlan[] = []
   let above: FramePlan[] = []
   for (const { index, activity } of sort(maps, (map) => rows[map.index]?.y)) {
@@ -70,8 +75,8 @@ function planMapFrames({ maps }: JobViewModel, hosts: readonly MapTaskHosts[], {
     const skipped = placement?.skipped.find(({ worker }) => worker === splitWorker)
     if (read === 'local') add(taskWorker, 'local')
     else {
-      add(splitWorker, 'split', skipped && [SKIP_LABELS[skipped.reason], skipped.reason])
-      add(taskWorker, 'map', [`had a free slot, but not split ${index}`, 'had a free slot'])
+      add(splitWorker, 'split', !hasReasons ? undefined : skipped && [SKIP_LABELS[skipped.reason], skipped.reason])
+      add(taskWorker, 'map', hasReasons ? [`had a free slot, but not split ${index}`, 'had a free slot'] : [])
     }
     above = own
   }
@@ -97,7 +102,8 @@ function planReducerFrames(frame: Frame<MapReduceState>, { job, reduces }: JobVi
 }
 
 /** The note says why the worker has its task. The number of running tasks lets the user check the next choice. */
-function describeWorker(frame: Frame<MapReduceState>, { worker, holds, indices, reasons }: FramePlan): string[] {
+function describeWorker(frame: Frame<MapReduceState>, { maps }: JobViewModel, plan: FramePlan): string[] {
+  const { worker, holds, indices, reasons } = plan
   const master = frame.state(MAPREDUCE_MASTER)
   const tracked = master?.role === 'master' ? master.workers[worker] : undefined
   if (tracked?.alive === false) return ['marked dead', 'dead']
@@ -105,9 +111,11 @@ function describeWorker(frame: Frame<MapReduceState>, { worker, holds, indices, 
   if (reasons) return [...reasons]
   const stores = `stores ${indices.length > 1 ? 'splits' : 'split'} ${formatTruncatedList(indices.map(String), 4)}`
   if (holds === 'split' || tracked === undefined) return [stores, 'stores']
-  const running = tracked.maps.length + tracked.reduces.length
+  // The master still counts a task that the figure draws as done, until the worker's report arrives.
+  const mapCount = maps.filter((map) => map.status === 'running' && [map.worker, map.backup].includes(worker)).length
+  const running = mapCount + tracked.reduces.length
   // Beside a finished map task, a running task would seem to be that map task.
-  const noun = tracked.maps.length === 0 ? 'running reducer' : 'running task'
+  const noun = mapCount === 0 ? 'running reducer' : 'running task'
   return [`${stores} · ${running === 0 ? 'idle' : formatCount(running, noun)}`, stores]
 }
 
@@ -126,7 +134,10 @@ export function layOutWorkerFrames(
   { selected, hasReasons }: WorkerFrameOptions,
 ): WorkerFrame[] {
   const { framePadding } = layout
-  const plans = [...planMapFrames(viewModel, hosts, layout), ...planReducerFrames(frame, viewModel, hasReasons)]
+  const plans = [
+    ...planMapFrames(viewModel, hosts, layout, hasReasons),
+    ...planReducerFrames(frame, viewModel, hasReasons),
+  ]
   return plans.flatMap((plan) => {
     const { worker, holds, indices, isJustChosen } = plan
     const boxes = indices.flatMap((i) =>
@@ -144,7 +155,7 @@ export function layOutWorkerFrames(
       indices,
       box: { x, y, width: right - x, height: bottom - y },
       label,
-      note: describeWorker(frame, plan),
+      note: describeWorker(frame, viewModel, plan),
       isDown: !isNodeUp(frame, worker),
       isJustChosen,
       isSelected: worker === selected,

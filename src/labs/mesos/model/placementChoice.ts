@@ -12,15 +12,15 @@ import { type FrameworkStyle, formatMesosTaskLabel } from './frameworkStyle.ts'
 /** Why a framework chose an agent for a task, from the longest version to the shortest. */
 const REASONS_FOR = {
   local: ['input is on this agent', 'input is here', 'input here', 'local'],
-  remote: ['fits here, but not at its input', 'fits, remote input', 'fits'],
-  inTurn: ['next agent with enough room', 'next with room', 'fits'],
+  remote: ['fits here, and reads its input remotely', 'fits, remote input', 'fits'],
+  inTurn: ['next agent that it fits on', 'next that fits', 'fits'],
   manual: ['your choice', 'chosen'],
 } as const
 
 /** Why a framework did not choose an agent for a task. */
 const REASONS_AGAINST = {
-  tooSmall: ['not enough room', 'no room'],
-  noInput: ['enough room, but no input', 'input is elsewhere', 'no input'],
+  tooSmall: ['not enough resources', 'does not fit', 'too big'],
+  noInput: ['fits, but its input is elsewhere', 'input is elsewhere', 'no input'],
   alsoPossible: ['also possible', 'possible'],
 } as const
 

@@ -107,7 +107,7 @@ function explainPlacement(
   const offer = input as MesosMessage | undefined
   const hasChoice = policy !== 'manual' && scheduler === undefined && offer?.kind === 'offer' && offer.parts.length > 1
   if (hasChoice && launches.every(({ task }) => tasks[task]?.prefers.length === 0))
-    return '. The framework gives each task the next offered agent that has enough room'
+    return '. The framework gives each task the next offered agent that has enough resources'
   if (!launches.every(({ task, agent }) => tasks[task]?.prefers.includes(agent))) return undefined
   return `, so ${launches.length === 1 ? 'the' : 'each'} task gets an agent that it prefers (data locality)`
 }

@@ -21,9 +21,9 @@ describe('the reasons for a framework’s choice', () => {
   test('Hadoop chooses the agents that store its input', () => {
     const { marks } = layOutMesosFrame(lesson, choiceStepOf(lesson))
     expect(verdictsOf(marks)).toEqual([
-      ['✓ H1: input is on this agent', '✕ H2: enough room, but no input'],
-      ['✓ H2: input is on this agent', '✕ H1: enough room, but no input'],
-      ['✕ H1, H2: enough room, but no input'],
+      ['✓ H1: input is on this agent', '✕ H2: fits, but its input is elsewhere'],
+      ['✓ H2: input is on this agent', '✕ H1: fits, but its input is elsewhere'],
+      ['✕ H1, H2: fits, but its input is elsewhere'],
     ])
     expect(marks.agents.map(({ isFileHighlighted }) => isFileHighlighted)).toEqual([true, true, false])
     expect(marks.frameworks[0].lines.map(({ input }) => input)).toEqual(['input on S1', 'input on S2'])
@@ -32,17 +32,17 @@ describe('the reasons for a framework’s choice', () => {
   test('tasks without input take the agents in turn, and later tasks see only the remaining resources', () => {
     const run = runWith([{ cpus: 5, mem_gb: 1, count: 2 }])
     expect(verdictsOf(layOutMesosFrame(run, choiceStepOf(run)).marks)).toEqual([
-      ['✕ H1, H2: not enough room'],
-      ['✓ H1: next agent with enough room', '✕ H2: not enough room'],
-      ['✓ H2: next agent with enough room', 'H1: also possible'],
+      ['✕ H1, H2: not enough resources'],
+      ['✓ H1: next agent that it fits on', '✕ H2: not enough resources'],
+      ['✓ H2: next agent that it fits on', 'H1: also possible'],
     ])
   })
 
   test('a task that is too large for the agent with its input runs elsewhere', () => {
     const run = runWith([{ cpus: 4, mem_gb: 1, prefers: ['S1'] }])
     expect(verdictsOf(layOutMesosFrame(run, choiceStepOf(run)).marks)).toEqual([
-      ['✕ H1: not enough room'],
-      ['✓ H1: fits here, but not at its input'],
+      ['✕ H1: not enough resources'],
+      ['✓ H1: fits here, and reads its input remotely'],
       ['H1: also possible'],
     ])
   })
