@@ -181,7 +181,7 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
             if (device === 'laptop') collisions.push(...(await findShifts(stop, j)))
             if (device === 'phone') {
               await waitUntilReady(page)
-              if (keyStep.kind === 'answer' && stop.beats[j - 1].kind === 'question')
+              if (keyStep.kind === 'answer' && stop.beats[j - 1]?.kind === 'question')
                 await expectAboveFooter(page, question.explanations(page).last())
               collisions.push(...(await findHiddenContent(page, `stop ${i + 1}, screen ${j + 1}`)))
             }

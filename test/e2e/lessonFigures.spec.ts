@@ -29,7 +29,7 @@ test('the bands of the shuffle are as wide as their partitions are large', async
 test('a phone draws the barrier that the sentence names', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await stepTo(page, 'mapreduce-word-count', 6)
-  await expect(page.locator('[data-barrier] text')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-barrier] text')).toBeInViewport({ ratio: 0.999 })
 })
 
 test('the Merkle trees keep their root hashes beside the summary', async ({ page }) => {

@@ -1,13 +1,11 @@
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { simulate } from '../../src/engine/run/simulation.ts'
 import { describeFollowedWordEvent } from '../../src/labs/mapreduce/follow-word/describeWordEvent.ts'
 import { summarizeWordByPhase } from '../../src/labs/mapreduce/follow-word/phaseSummaries.ts'
 import { findEventsOfWord } from '../../src/labs/mapreduce/follow-word/wordEvents.ts'
 import { describeKeysAssignedToReducer } from '../../src/labs/mapreduce/model/reduceTasks.ts'
 import { describeWorkerActivity } from '../../src/labs/mapreduce/text/statusText.ts'
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
-import { EXAMPLE_JOBS, exampleJobFunctions } from '../../src/protocols/mapreduce/user-functions/exampleJobs.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
 import { menus, TABLE_VIEW } from './locators/topics.ts'
@@ -313,12 +311,6 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
 })
 
 test('a user’s functions run in the sandbox', async ({ page }) => {
-  const { protocol, scenario } = await modelOf('mapreduce-pairs-combined')
-  const means = exampleJobFunctions(
-    EXAMPLE_JOBS.find(({ id }) => id === 'means'),
-    'pairs',
-  )
-  const [{ says }] = simulate(protocol, { ...scenario, config: { ...scenario.config, job: means } }).stuck
   await open(page, '#/mapreduce/mapreduce-pairs-combined')
   await openFunctions(page)
   await job.templateField(page).selectOption('means')
@@ -326,7 +318,7 @@ test('a user’s functions run in the sandbox', async ({ page }) => {
   await expect(job.runFunctions(page)).toBeHidden()
   await expect(async () => {
     await page.keyboard.press('End')
-    await expect(page.locator('[data-conclusion]')).toContainText(says, { timeout: 1000 })
+    await expect(page.locator('[data-conclusion]')).toContainText(job.changedMean, { timeout: 1000 })
   }).toPass()
 })
 
@@ -391,7 +383,7 @@ test('Next shows where the tasks of the user’s text run, and the sentence foll
   const [dataFlow, machines, schedule] = [0, 1, 2].map((i) => menus.views(page).nth(i))
   await expect(dataFlow).toHaveAttribute('aria-pressed', 'true')
   for (const i of [0, 1, 2])
-    await expect(page.locator(`[data-holds=local][data-node=w${i + 1}]`)).toContainText(`stores split ${i}`)
+    await expect(page.locator(`[data-holds=local][data-node=w${i + 1}]`)).toContainText(job.storedSplitNote(i))
   await machines.click()
   for (const i of [0, 1, 2]) await expect(page.locator(`[data-node=w${i + 1}] [data-attempt="m${i}.0"]`)).toBeVisible()
   await expect(page.locator('[data-read=local]')).toHaveCount(3)
@@ -399,7 +391,7 @@ test('Next shows where the tasks of the user’s text run, and the sentence foll
 
   const placement = await common.narration(page).innerText()
   await schedule.click()
-  await expect(common.narration(page)).toContainText('Each bar is one task')
+  await expect(common.narration(page)).toContainText(job.scheduleHeadline)
   await dataFlow.click()
   await expect(common.narration(page)).toHaveText(placement, { useInnerText: true })
 })

@@ -40,6 +40,9 @@ export const jobActions = {
 }
 
 export const job = {
+  storedSplitNote: (split: number) => `stores split ${split}`,
+  scheduleHeadline: 'Each bar is one task',
+  changedMean: 'The combiner changes the result of "c" from 4.75 to 4.833',
   node: (scope: Scope, name: string) => scope.locator(`svg [data-node="${name}"][data-standing]`).first(),
   task: (scope: Scope, id: string) => scope.locator(`[data-task="${id}"]`),
   splitTitle: (index: number) => `Split ${index}`,

@@ -10,7 +10,8 @@ import { MesosAgentCard } from './MesosAgentCard.tsx'
 import styles from './MesosFigure.module.css'
 import { fitsLongShare, MesosFrameworkCard } from './MesosFrameworkCard.tsx'
 import { type MesosFigureProps, MesosMasterCard } from './MesosMasterCard.tsx'
-import { type MesosMessageOpener, MesosTaskCard } from './MesosTaskCard.tsx'
+import { MesosTaskCard } from './MesosTaskCard.tsx'
+import type { MesosMessageOpener } from './messageHandlers.ts'
 import { OfferArrows } from './OfferArrows.tsx'
 import { OfferBand } from './OfferBand.tsx'
 import { DominantShareDiagram } from './share-diagram/DominantShareDiagram.tsx'
@@ -71,7 +72,7 @@ function Cluster({ onOpenMessage, ...props }: ClusterFigureProps) {
       {scene.agents.map((agent) => (
         <MesosAgentCard key={agent.name} agent={agent} />
       ))}
-      <OfferArrows arrows={scene.arrows} />
+      <OfferArrows arrows={scene.arrows} onOpen={onOpenMessage} />
       {scene.frameworks.map((framework) => (
         <MesosFrameworkCard key={framework.name} framework={framework} hasShortShare={hasShortShares} />
       ))}

@@ -1,5 +1,4 @@
-import { type MouseEvent, useRef } from 'react'
-import type { MessageId } from '../../../engine/kernel/instruction.ts'
+import { useRef } from 'react'
 import {
   formatAmountInWords,
   formatResourcesInWords,
@@ -8,7 +7,6 @@ import {
 } from '../../../protocols/mesos/resources.ts'
 import { layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
-import type { Point } from '../../../scene/graphics/geometry.ts'
 import { useStepAnimation } from '../../../ui/hooks/useStepAnimation.ts'
 import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureCard, type FigureCardBody } from '../../../ui/marks/FigureCard.tsx'
@@ -18,10 +16,8 @@ import { heightOfResourceCells } from '../layout/resourceCells.ts'
 import { locateTaskCard, type TaskCardShape } from '../layout/taskCards.ts'
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { PATH_AHEAD } from './figureParts.tsx'
-import styles from './MesosFigure.module.css'
+import { type MesosMessageOpener, propsOfMesosMessageShape } from './messageHandlers.ts'
 import { ResourceCells } from './ResourceCells.tsx'
-
-export type MesosMessageOpener = (message: MessageId, at: Point) => void
 
 const AMOUNT_LINE_HEIGHT = 15
 
@@ -58,10 +54,6 @@ export function MesosTaskCard({ card, onOpen }: { card: TaskCardShape; onOpen: M
     }),
   )
   const tip = { x: place.box.x + place.box.width + MESOS_ARROW_GAP, y: middle }
-  const open = (event: MouseEvent) => {
-    event.preventDefault()
-    onOpen?.(record.id, { x: event.clientX, y: event.clientY })
-  }
   return (
     <>
       {isForwarded && (
@@ -86,11 +78,8 @@ export function MesosTaskCard({ card, onOpen }: { card: TaskCardShape; onOpen: M
         title={titles}
         frame={{ fill: tint, stroke: ink, strokeWidth: 2.5 }}
         visibility={isForwarded ? undefined : 'hidden'}
-        className={styles.clickable}
         data-task-card={place.name}
-        data-message={record.id}
-        onClick={open}
-        onContextMenu={open}
+        {...(isForwarded && propsOfMesosMessageShape(record.id, onOpen))}
       >
         <ResourceCells
           x={bodyBox.x}
