@@ -62,13 +62,13 @@ test('R6: the word count goes from the stored input to its result', async ({ pag
   await expect(result.word(page, 'rose')).toHaveAccessibleName(/ 4$/)
 })
 
-test('seven key presses show key → [values] at every reducer, also in presenter mode', async ({ page }) => {
+test('six key presses show key → [values] at every reducer, also in presenter mode', async ({ page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await openAsUser(page, WORD_COUNT)
   await expect(job.split(page, 3)).toHaveAttribute('data-stored', 'true')
   // While the next key step is still being recorded, several presses count as one.
   await lastStep(page)
-  for (let i = 0; i < 7; i++) await page.keyboard.press('ArrowRight')
+  for (let i = 0; i < 6; i++) await page.keyboard.press('ArrowRight')
   const groups = page.locator('[data-task^="r"] [data-word]')
   const thirteenGroups = Array(13).fill(/^[a-z]+\d{1,2}$/)
   await expect(groups).toHaveText(thirteenGroups)

@@ -54,7 +54,7 @@ export function FigureCard(props: FigureCardProps) {
     <g className={`${styles.card} ${className}`} {...attributes}>
       {tooltip && use(IsFigureTextVisibleContext) && <title>{tooltip}</title>}
       <rect className={styles.frame} {...box} rx={rx} {...STATUSES[status].frame} {...frame} />
-      {isSelected && <rect {...padRect(box, 4)} rx={rx + 4} {...paintLine('strong', 2)} />}
+      {isSelected && <rect className={styles.halo} {...padRect(box, 4)} rx={rx + 4} {...paintLine('strong', 2)} />}
       {layout.swatch && <rect {...layout.swatch} rx={4} {...swatch} />}
       <FigureText
         {...layout.title}

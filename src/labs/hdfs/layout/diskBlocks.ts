@@ -67,9 +67,11 @@ export function layOutDatanodes(
   { disks, appendedBlocks }: ReservedBlockPositions,
 ): DatanodeShape[] {
   const { datanodes, blockBytes } = hdfs
-  // A block that has not arrived yet gets its size from its file.
+  // A block that has not arrived yet gets its size from another replica, or else from its file.
   const pieces = listFileStrips(hdfs).flatMap((file) => file.pieces)
   const expectedBytes = new Map(pieces.map(({ block, bytes }) => [block?.id, bytes]))
+  for (const { id, bytes } of datanodes.flatMap(({ blocks }) => blocks))
+    if (bytes !== undefined) expectedBytes.set(id, bytes)
   const capacityOf = ({ disk }: DatanodeViewModel) =>
     toggles.disks && disk !== undefined && disk / blockBytes <= MAX_DRAWN_CAPACITY
       ? Math.floor(disk / blockBytes)

@@ -85,6 +85,7 @@ export function layOutJobFigureAtStep(
       ...place,
       status: isNodeUp(frame, place.address) ? 'up' : 'down',
       slow: state?.role === 'worker' ? state.slow : 1,
+      hasSpaceBelow: layout.hasNodes,
       active: layout.hasNodes && nodes.includes(place.address),
       selected: place.address === selected,
     }

@@ -120,7 +120,7 @@ const MIN_TWO_LINE_HEIGHT_PX = 260
 
 const WORKER_LABEL_SIZE = { top: 17, left: 30 } as const
 /** In a lower row, a line for the worker's name would displace the pairs. A narrow stage has no other place for it. */
-const MIN_ROW_FOR_LABEL_LINE_PX = { wide: 84, narrow: 66 } as const
+const MIN_ROW_FOR_LABEL_LINE_PX = { wide: 104, narrow: 76 } as const
 /** The length of the arrow from a split to its map task, in addition to the gap between the columns. */
 const READ_GAP_PX = { wide: 30, narrow: 12 } as const
 
@@ -138,7 +138,9 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
   const verticalMargins = isShort ? { top: 4, bottom: 6 } : { top: 12, bottom: 14 }
   const space = createFigureSpace(box, zoom, { left: MARGIN_PX[isNarrow ? 'narrow' : 'wide'], ...verticalMargins })
   const { width, height: bottom } = space
-  const hasMasterRow = !hasNodes && box.height / zoom >= MIN_TWO_LINE_HEIGHT_PX
+  const isBeforeShuffle = focus === 'input' || focus === 'map'
+  // From the shuffle on, a short stage needs the master's row for keys.
+  const hasMasterRow = !hasNodes && (isBeforeShuffle || !isFlat) && box.height / zoom >= MIN_TWO_LINE_HEIGHT_PX
   const lines = hasNodes && isNarrow && box.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
   const chainRow = job.isChain ? { y: -4, height: isShort ? 20 : 26 } : undefined
   const nodeRow = {
@@ -154,7 +156,6 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
   const framePadding = isShort || maps > 6 ? 2 : 4
   const frameGap = isFlat ? 2 : isShort || maps > 6 ? 3 : 7
   const heightOfFrame = (count: number) => (bottom - top + frameGap) / Math.max(1, count) - frameGap
-  const isBeforeShuffle = focus === 'input' || focus === 'map'
   // From the shuffle on, a small stage needs every line for keys. The titles of the tasks then name the workers.
   const fitsLabelLine = (count: number) =>
     (isBeforeShuffle || !(isNarrow || isShort)) &&

@@ -15,6 +15,8 @@ export interface MapReduceNodeChip extends NodeChipBox {
   readonly status: 'up' | 'down'
   /** The slowdown factor. 1 means normal speed. */
   readonly slow: number
+  /** Whether a note fits below the chip. The master's row lies directly above the headings. */
+  readonly hasSpaceBelow: boolean
   readonly active: boolean
   readonly selected: boolean
 }

@@ -56,8 +56,10 @@ export function layOutTicketRowContent(row: OfferTicketRow, capacities: readonly
   const { box, density } = layOutTicketRowFrame(row.box)
   const { title, note, bodyBox } = layOutCard(box, { title: row.name, note: row.amounts, density })
   const { x, width } = bodyBox
-  // The amount gets a line of its own if it does not fit beside the name.
-  const amountHeight = note.text === '' && bodyBox.height >= NOTE_HEIGHT ? NOTE_HEIGHT : 0
+  // The amount gets a line of its own if it does not fit beside the name. In a single row, the name and the amount grow
+  // as agents register, and the cells must not move then.
+  const hasOwnLine = note.text === '' || capacities.length === 1
+  const amountHeight = hasOwnLine && bodyBox.height >= NOTE_HEIGHT ? NOTE_HEIGHT : 0
   const amountAt = amountHeight > 0 ? { x, y: bodyBox.y + amountHeight / 2 } : { x: note.x, y: title.y }
   const amount = firstTextThatFits([...row.amounts, row.cpuAmount], x + width - amountAt.x, density.textSize) ?? ''
 
