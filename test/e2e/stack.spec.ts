@@ -7,7 +7,7 @@ import { stack } from './locators/stack.ts'
 import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
-import { modelOf, plainNarration, type RunModel } from './support/model.ts'
+import { modelOf, expectNarration, type RunModel } from './support/model.ts'
 import { expectSameHash } from './support/sameHash.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -58,9 +58,7 @@ test('the stack runs to get("rose") → 4 with the same hash as in Node.js, and 
   await page.locator('[data-cost=mesos]').getByRole('button').click()
   const noticed = costOf('mesos').detectionStep.index
   await expect(page.locator('main')).toHaveAttribute('data-step', String(noticed))
-  await expect(plainNarration(page)).toHaveText(
-    crashed.explanation.keySteps.find(({ step }) => step === noticed).headline,
-  )
+  await expectNarration(page, crashed, noticed)
   await stack.restart.perform(page)
   const restarted = crashed.withActions({ do: 'recover', node: 'w5', at_step: noticed })
   await expect(page.locator('[data-cost=hdfs]')).toContainText(costAt(restarted, restarted.lastStep, 'hdfs').why)

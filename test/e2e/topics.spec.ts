@@ -31,7 +31,7 @@ test('every scenario, page and problem type is at most three clicks from the hom
     await page.goBack()
   }
   const expected = [
-    ...labContents.flatMap(({ lab, places, pages }) => [...places, ...pages.map(({ id }) => `${lab}/${id}`)]),
+    ...labContents.flatMap(({ lab, offeredPlaces, pages }) => [...offeredPlaces, ...pages.map(({ id }) => `${lab}/${id}`)]),
     ...PROBLEM_TYPES.map(({ id }) => `practice/${id}`),
   ]
   expect(expected.filter((path) => !reached.has(`#/${path}`))).toEqual([])

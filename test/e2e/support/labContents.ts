@@ -1,10 +1,13 @@
+import { listOfferedScenarios } from '../../../src/labs/offeredScenarios.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 
 /** The scenarios and pages of every lab in the registry. Each built-in scenario is given as the start of its URL. */
 export const labContents = await Promise.all(
   LABS.map(async (lab) => {
     const { scenarios, pages } = await lab.loadContents()
-    return { lab: lab.id, first: lab.firstScenario, places: scenarios.map(({ name }) => `${lab.id}/${name}`), pages }
+    const placeOf = ({ name }) => `${lab.id}/${name}`
+    const offeredPlaces = listOfferedScenarios({ scenarios }).map(placeOf)
+    return { lab: lab.id, first: lab.firstScenario, places: scenarios.map(placeOf), offeredPlaces, pages }
   }),
 )
 
