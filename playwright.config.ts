@@ -54,7 +54,7 @@ export default defineConfig({
     { name: 'shots', testDir: 'test/shots' },
   ],
   webServer: {
-    command: `node --import tsx test/support/serve.ts ${new URL(origin).port} ${path}`,
+    command: `node test/support/serve.ts ${new URL(origin).port} ${path}`,
     url: origin + path,
     reuseExistingServer: false,
   },

@@ -80,7 +80,7 @@ export default defineConfig({
   },
   build: {
     ssr: true,
-    target: 'node20.19',
+    target: 'node26',
     outDir: 'lib',
     license: { fileName: 'licenses.txt' },
     rolldownOptions: {

@@ -3,8 +3,6 @@ import { buildSiteIfChanged } from './build-site.mjs'
 import { install } from './install.mjs'
 
 if (install() && (await buildSiteIfChanged())) {
-  const { register } = await import('tsx/esm/api')
-  register()
   const { serveBuiltSite } = await import('./serveBuiltSite.ts')
   await serveBuiltSite()
 } else {

@@ -115,7 +115,7 @@ export function vitest(select, args = [], env = {}) {
   const [list, report] = [join(reportFolder, 'vitest-files.json'), join(reportFolder, 'vitest.json')]
   // The list is too long for a command line on Windows.
   writeFileSync(list, JSON.stringify(select(files.map((file) => ({ file }))).map(({ file }) => `test/${file}`)))
-  // Node.js 20 parses extra certificates whenever a test starts a process, although no test uses the network.
+  // Node.js parses extra certificates whenever a test starts a process, although no test uses the network.
   const variables = { ...env, TEST_LIST_FILE: list, TEST_REPORT_FILE: report, NODE_EXTRA_CA_CERTS: '' }
   return runAndCount(
     report,

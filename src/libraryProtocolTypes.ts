@@ -2,12 +2,7 @@
 
 /** A value that a state or a message may contain. */
 export type PlainValue =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly PlainValue[]
-  | { readonly [key: string]: PlainValue }
+  null | boolean | number | string | readonly PlainValue[] | { readonly [key: string]: PlainValue }
 
 /** The type of a protocol's messages, unless the protocol names its own type. */
 export interface DefaultMessage {

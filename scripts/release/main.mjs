@@ -21,7 +21,5 @@ const pack = spawnSync(`npm pack --ignore-scripts=false --loglevel=warn --pack-d
 })
 if (pack.status !== 0) process.exit(1)
 
-const { register } = await import('tsx/esm/api')
-register()
 const { writeReleaseFiles } = await import('./writeReleaseFiles.ts')
 for (const name of await writeReleaseFiles(join(root, 'dist'), folder)) process.stdout.write(`${join(FOLDER, name)}\n`)

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../engine/groupItemsBy.ts'
 import type { HandIn } from '../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
@@ -63,7 +62,7 @@ export async function gradeHandIns(
   const pause = createPause(options.signal)
   const received: ReceivedFile[][] = []
   // The files of one folder arrive together.
-  for (const together of groupItemsBy(files, (file) => file.folder ?? file).values()) {
+  for (const together of Map.groupBy(files, (file) => file.folder ?? file).values()) {
     const arrival = received.length
     for (const file of together) received.push(await receiveFile(file, arrival, pause))
   }

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../engine/groupItemsBy.ts'
 import { addToCount } from '../engine/text/collections.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import type { RejectedFile, ReplacedFile } from './grades.ts'
@@ -41,7 +40,7 @@ export function selectHandIns(received: readonly ReceivedFile[], assignmentId?: 
       rejected.push({ file, reason: `This hand-in is for another assignment: ${other}, not “${assignmentId}”.` })
     }
   }
-  const handInsByStudent = groupItemsBy(handIns, ({ handIn }) => normalizeStudentId(handIn.student))
+  const handInsByStudent = Map.groupBy(handIns, ({ handIn }) => normalizeStudentId(handIn.student))
   return { handInsByStudent, rejected, replaced }
 }
 
@@ -51,7 +50,7 @@ const getStudentOfFile = (one: ReceivedFile) => ('handIn' in one ? normalizeStud
 function applyLaterDownloads(received: readonly ReceivedFile[]): { current: ReceivedFile[]; replaced: ReplacedFile[] } {
   const outdated = new Set<ReceivedFile>()
   const replaced: ReplacedFile[] = []
-  const groups = [...groupItemsBy(received, ({ submitter }) => getSubmitterKey(submitter)).values()]
+  const groups = [...Map.groupBy(received, ({ submitter }) => getSubmitterKey(submitter)).values()]
   // A course's naming rule, such as "cs_425_2027_ada.json", looks like Canvas's, but gives everybody one submitter.
   const isCanvasInDoubt = groups.filter(([{ submitter }]) => submitter?.platform === 'Canvas').length === 1
   for (const files of groups) {
@@ -78,11 +77,11 @@ function applyLaterDownloads(received: readonly ReceivedFile[]): { current: Rece
 /** Keeps one of identical hand-ins for each submitter, because two submitters with one hand-in need the teacher. */
 function mergeIdenticalFiles(files: readonly ReceivedFile[]): WithCopies<ReceivedFile>[] {
   // The contents of unreadable files are not compared, so their paths must be equal too.
-  const groups = groupItemsBy(files, (one) => ('reason' in one ? `${one.file} ${one.fingerprint}` : one.fingerprint))
+  const groups = Map.groupBy(files, (one) => ('reason' in one ? `${one.file} ${one.fingerprint}` : one.fingerprint))
   return [...groups.values()].flatMap((identical) => {
     const [first] = identical
     const submitterKey = getSubmitterKey(identical.find(({ submitter }) => submitter)?.submitter)
-    const bySubmitter = groupItemsBy(identical, ({ submitter }) => getSubmitterKey(submitter) || submitterKey)
+    const bySubmitter = Map.groupBy(identical, ({ submitter }) => getSubmitterKey(submitter) || submitterKey)
     return [...bySubmitter.values()].map((own) => {
       const kept = own.find(({ submitter }) => submitter) ?? first
       return { ...kept, copies: [...new Set(own.map(({ file }) => file))].filter((file) => file !== kept.file) }

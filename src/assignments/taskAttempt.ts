@@ -17,8 +17,7 @@ import { DAMAGED_ANSWER_TEXT, type RunTaskSetup, recordScenario, refuseAnswer, t
 
 /** The run or the URL state of a page that a student's answer leads to. */
 export type TaskAttempt =
-  | { readonly scenario: Scenario; readonly at?: undefined }
-  | { readonly at: string; readonly scenario?: undefined }
+  { readonly scenario: Scenario; readonly at?: undefined } | { readonly at: string; readonly scenario?: undefined }
 
 /** The longest states are those of pages with a typed text. */
 const MAX_URL_STATE_LENGTH = 20_000

@@ -1,7 +1,6 @@
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { join, resolve } from 'node:path'
 import type { HandInFile, RejectedFile } from '../assignments/grades.ts'
-import { groupItemsBy } from '../engine/groupItemsBy.ts'
 import { throwIfInputIsInvalid } from '../library/inputError.ts'
 import { describeReadError } from './input.ts'
 import { getUserWorkingDirectory } from './installation.ts'
@@ -17,7 +16,7 @@ const DOWNLOAD_NUMBER = / ?\((\d+)\)(?=(?:\.zip|[\\/])?$)/i
 /** A shell's wildcard lists "submissions (1).zip" before "submissions.zip", although it is the later download. */
 export function orderRepeatedDownloads(paths: readonly string[]): string[] {
   const getNumber = (path: string) => Number(DOWNLOAD_NUMBER.exec(path)?.[1] ?? 0)
-  const byName = groupItemsBy(paths, (path) => path.replace(DOWNLOAD_NUMBER, ''))
+  const byName = Map.groupBy(paths, (path) => path.replace(DOWNLOAD_NUMBER, ''))
   return [...byName.values()].flatMap((repeated) => repeated.toSorted((a, b) => getNumber(a) - getNumber(b)))
 }
 

@@ -48,15 +48,8 @@ function connectWorker(worker: Worker, settings: WordCountOptions) {
   return thread.request
 }
 
-/**
- * The package contains the worker as JavaScript. When running from source, the worker must first register the
- * TypeScript loader.
- */
+/** The package contains the worker as a bundle of JavaScript. */
 function newWorker(): Worker {
-  if (!import.meta.url.endsWith('.ts')) return new Worker(new URL('countThread.js', import.meta.url))
-  const [tsx, code] = ['tsx/esm/api', './wordCountWorker.ts'].map((name) => import.meta.resolve(name))
-  return new Worker(`import('${tsx}').then(({ register }) => { register(); return import('${code}') })`, {
-    eval: true,
-    execArgv: [],
-  })
+  const file = import.meta.url.endsWith('.ts') ? 'wordCountWorker.ts' : 'countThread.js'
+  return new Worker(new URL(file, import.meta.url))
 }

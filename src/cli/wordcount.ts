@@ -87,7 +87,7 @@ async function countFile(name: string, job: Job): Promise<WordCountReport | unde
 }
 
 function readFully(file: number, target: Uint8Array, position: number): void {
-  for (let done = 0; done < target.length; ) {
+  for (let done = 0; done < target.length;) {
     const read = readSync(file, target, done, target.length - done, position + done)
     if (read === 0)
       throw new InputError([

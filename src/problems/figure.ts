@@ -1,14 +1,6 @@
 /** A named color for a shape, such as `wrong` for a mistake. The page and the exports each choose the actual colors. */
 export type FigureColorName =
-  | 'ink'
-  | 'muted'
-  | 'track'
-  | 'paper'
-  | 'key'
-  | 'changed'
-  | 'new'
-  | 'wrong'
-  | `category${1 | 2 | 3 | 4 | 5}`
+  'ink' | 'muted' | 'track' | 'paper' | 'key' | 'changed' | 'new' | 'wrong' | `category${1 | 2 | 3 | 4 | 5}`
 
 /** Returns the color of item number `index`. The sixth item has the first color again. */
 export const figureColorOfItem = (index: number) => `category${(index % 5) + 1}` as FigureColorName

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../engine/groupItemsBy.ts'
 import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { Address } from '../engine/kernel/role.ts'
 import { isNodeUp } from '../engine/kernel/world.ts'
@@ -76,7 +75,7 @@ export function suggestNodesToCrash(recording: AnyRecording, cursor: number): re
     (node): node is Address => node !== null && isNodeUp(frame, node),
   )
   const roleOf = (node: Address) => (frame.state(node) as { role?: unknown } | undefined)?.role
-  const nodesByRole = groupItemsBy(running, roleOf)
+  const nodesByRole = Map.groupBy(running, roleOf)
   // A crashed client shows nothing about how the system tolerates faults.
   const peersOf = (node: Address) => (roleOf(node) === 'client' ? 0 : (nodesByRole.get(roleOf(node))?.length ?? 0))
   return running.sort((a, b) => peersOf(b) - peersOf(a))

@@ -11,8 +11,6 @@ export async function benchmarkLiveSystems(note: NoteFigure): Promise<void> {
   await withBuiltPage(async (browser, url) => {
     for (const [topic, route] of Object.entries(LIVE_PAGES)) {
       const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' })
-      // tsx wraps functions in a `__name` helper, which does not exist in the page that the functions are sent to.
-      await page.addInitScript('globalThis.__name = (named) => named')
       await page.goto(`${url}${route}`)
       await page.locator('[data-live-node]').first().waitFor()
       const devTools = await page.context().newCDPSession(page)

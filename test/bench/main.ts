@@ -202,7 +202,7 @@ async function fingersOf(nodes: number, periodic: boolean): Promise<void> {
   if (found.hops !== hops)
     throw new Error(`${nodes} nodes: ${found.hops} hops in the simulator, but ${hops} in the baseline`)
   const perEvent = (work: (pairs: LookupRequests) => LookupTotals) => (count: number) => {
-    for (let done = 0; done < count; ) done += work(pairs).events
+    for (let done = 0; done < count;) done += work(pairs).events
   }
   const ratio = compareWithBaseline(
     perEvent(bare),

@@ -135,8 +135,6 @@ async function measureScenario(
   url: string,
   text: string,
 ): Promise<Omit<PageFigures, 'lab' | 'size' | 'unit'>> {
-  // tsx wraps functions in a `__name` helper, which does not exist in the page that the functions are sent to.
-  await page.addInitScript('globalThis.__name = (named) => named')
   await page.goto(`${url}#/chord/chord-new`)
   await page.locator('main[data-ready="true"][data-recording="false"]').waitFor()
   const idle = await measureFrameRate(page)

@@ -20,7 +20,6 @@ export async function withPhone<Result>(
   visit: (page: Page, devTools: CDPSession) => Promise<Result>,
 ): Promise<Result> {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 }, serviceWorkers: 'block' })
-  await page.addInitScript('globalThis.__name = (named) => named')
   // A visitor with stored preferences does not get the tour.
   await page.addInitScript(() => localStorage.setItem('clusterscope.preferences', '{"state":{}}'))
   try {
@@ -106,7 +105,7 @@ async function pressAndWatch(key: string): Promise<KeyResponse | undefined> {
   // The next frame begins only after this frame has been painted.
   const painted = await frame()
   const frames_ms: number[] = []
-  for (let now = painted, wasAnimating = isAnimating(); wasAnimating; ) {
+  for (let now = painted, wasAnimating = isAnimating(); wasAnimating;) {
     wasAnimating = isAnimating()
     const previous = now
     now = await frame()

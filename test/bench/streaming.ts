@@ -55,7 +55,7 @@ export function measureStreaming(
     writeText(join(folder, 'text.txt'), megabytes)
     for (const name of ['mapper', 'reducer'] as const) writeFileSync(join(folder, name), scripts[name])
     const [mapper, reducer] = [`${scripts.interpreter} mapper`, `${scripts.interpreter} reducer`]
-    const cli = ['--import', import.meta.resolve('tsx'), '--import', PRINT_PEAK_MEMORY, resolve('src/cli/main.ts')]
+    const cli = ['--import', PRINT_PEAK_MEMORY, resolve('src/cli/main.ts')]
     const job = [
       '-files',
       'mapper,reducer',

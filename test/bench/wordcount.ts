@@ -52,7 +52,7 @@ export function parsePeakMemory_MB(stderr: string): number {
 }
 
 function countWithCli(file: string): { seconds: number; top: [string, number]; peak_MB: number } {
-  const args = ['--import', 'tsx', '--import', PRINT_PEAK_MEMORY, 'src/cli/main.ts', 'wordcount', file, '--top', '1']
+  const args = ['--import', PRINT_PEAK_MEMORY, 'src/cli/main.ts', 'wordcount', file, '--top', '1']
   const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' })
   const { seconds, top } = JSON.parse(stdout) as { seconds: number; top: [[string, number]] }
   return { seconds, top: top[0], peak_MB: parsePeakMemory_MB(stderr) }

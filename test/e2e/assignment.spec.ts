@@ -25,7 +25,7 @@ test.use({ fresh: true })
 const [PROBLEM, QUESTION, TASK] = ['Quorum overlap', 'The smallest read quorum', 'Read a failed write']
 
 const runGradeVerb = (...args: string[]) =>
-  JSON.parse(String(execFileSync(process.execPath, ['--import', 'tsx', 'src/cli/main.ts', 'grade', ...args])))
+  JSON.parse(String(execFileSync(process.execPath, ['src/cli/main.ts', 'grade', ...args])))
 
 /** Each student has a browser profile of their own. */
 async function solve(browser: Browser, link: string, id: string, work: (page: Page) => Promise<void>) {

@@ -72,7 +72,7 @@ test('an embed of a changed run shows no written headline after the change', asy
   const main = page.locator('main[data-ready="true"]')
   await expect(main).toHaveAttribute('data-steps', last)
   await expect(main).not.toHaveAttribute('data-step', last)
-  for (let step = await main.getAttribute('data-step'); step !== last; ) {
+  for (let step = await main.getAttribute('data-step'); step !== last;) {
     await common.stepForward(page).click()
     await expect(main).not.toHaveAttribute('data-step', step)
     step = await main.getAttribute('data-step')

@@ -63,14 +63,14 @@ test('a run is exported as PNG, trace, slides, handout and animation', async ({ 
     const { name, content } = await downloadExport(page, exporting.trace)
     expect(name).toBe('node-50-joins-the-ring.jsonl')
     const file = 'public/scenarios/chord-join-50.json'
-    const printed = execFileSync('node', ['--import', 'tsx', 'src/cli/main.ts', 'trace', file])
+    const printed = execFileSync('node', ['src/cli/main.ts', 'trace', file])
     expect(content.toString()).toBe(printed.toString())
   })
 
   await test.step('the ShiViz log equals the output of the command line', async () => {
     const { name, content } = await downloadExport(page, exporting.shivizLog)
     expect(name).toBe('node-50-joins-the-ring.log')
-    const printed = execFileSync('node', ['--import', 'tsx', 'src/cli/main.ts', 'shiviz', 'chord-join-50'])
+    const printed = execFileSync('node', ['src/cli/main.ts', 'shiviz', 'chord-join-50'])
     expect(content.toString()).toBe(printed.toString())
   })
 

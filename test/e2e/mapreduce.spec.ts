@@ -89,7 +89,7 @@ test('a frame is the same however it is reached: forward, back, and by scrubbing
   await open(page, `${WORD_COUNT}/119`)
   await page.locator('[data-node="w2"]').first().click()
   const frames = new Map([[119, await frameOf(page)]])
-  for (let step = 119; frames.size < 6; ) {
+  for (let step = 119; frames.size < 6;) {
     step = recording.stopAfter(step)
     await pressTo(page, 'ArrowRight', step)
     frames.set(step, await frameOf(page))

@@ -342,7 +342,7 @@ test('word count on the user’s own text keeps the key steps of the lesson', as
   await expect(job.split(page, 0)).toContainText('tick')
   const end = await lastStep(page)
   const labels: string[] = []
-  for (let step = 0; step < end; ) {
+  for (let step = 0; step < end;) {
     await page.keyboard.press('ArrowRight')
     await expect(page.locator('main')).not.toHaveAttribute('data-step', String(step))
     step = Number(await page.locator('main').getAttribute('data-step'))

@@ -7,7 +7,7 @@ import { stack } from './locators/stack.ts'
 import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
-import { modelOf, expectNarration, type RunModel } from './support/model.ts'
+import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectSameHash } from './support/sameHash.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })

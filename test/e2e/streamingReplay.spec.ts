@@ -16,7 +16,7 @@ test.use({
   viewport: { width: 1920, height: 1080 },
 })
 
-const STREAMING = ['--import', import.meta.resolve('tsx'), resolve('src/cli/main.ts'), 'streaming']
+const STREAMING = [resolve('src/cli/main.ts'), 'streaming']
 
 let folder: string
 test.beforeEach(() => {

@@ -31,7 +31,10 @@ test('every scenario, page and problem type is at most three clicks from the hom
     await page.goBack()
   }
   const expected = [
-    ...labContents.flatMap(({ lab, offeredPlaces, pages }) => [...offeredPlaces, ...pages.map(({ id }) => `${lab}/${id}`)]),
+    ...labContents.flatMap(({ lab, offeredPlaces, pages }) => [
+      ...offeredPlaces,
+      ...pages.map(({ id }) => `${lab}/${id}`),
+    ]),
     ...PROBLEM_TYPES.map(({ id }) => `practice/${id}`),
   ]
   expect(expected.filter((path) => !reached.has(`#/${path}`))).toEqual([])

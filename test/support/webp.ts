@@ -38,7 +38,7 @@ function chunk(name: string, content: Buffer): Buffer {
 /** Returns the chunks of a WebP file that hold its color and alpha data. */
 function imageIn(file: Buffer): Buffer {
   const chunks: Buffer[] = []
-  for (let at = 12; at < file.length; ) {
+  for (let at = 12; at < file.length;) {
     const size = 8 + file.readUInt32LE(at + 4)
     const end = at + size + (size % 2)
     if (['ALPH', 'VP8 ', 'VP8L'].includes(file.toString('latin1', at, at + 4))) {

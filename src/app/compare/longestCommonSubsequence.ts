@@ -27,7 +27,7 @@ export function longestCommonSubsequence(
         : Math.max(longest(i + 1, j), longest(i, j + 1))
     }
   }
-  for (let i = 0, j = 0; i < rows && j < columns; ) {
+  for (let i = 0, j = 0; i < rows && j < columns;) {
     if (isSame(i, j)) found.push([start + i++, start + j++])
     else if (longest(i + 1, j) >= longest(i, j + 1)) i++
     else j++

@@ -91,7 +91,7 @@ export async function captureKeyStepsForExport(
  */
 export function selectAnimationSteps({ recording }: LoadedRun, from: number, to: number): readonly number[] {
   const steps = [from]
-  for (let last = from; steps.length < MAX_EXPORT_FRAMES; ) {
+  for (let last = from; steps.length < MAX_EXPORT_FRAMES;) {
     const next = recording.stopAfter(last)
     if (next <= last || next > to) break
     steps.push(next)

@@ -56,7 +56,7 @@ interface ProgramFile {
 function splitArguments(args: readonly string[]) {
   const own: string[] = []
   const others: string[] = []
-  for (const rest = [...args]; rest.length > 0; ) {
+  for (const rest = [...args]; rest.length > 0;) {
     const argument = rest.shift() as string
     if (argument === '--') others.push(...rest.splice(0))
     else if (OPTIONS.some((name) => argument.startsWith(`--${name}=`))) own.push(argument)

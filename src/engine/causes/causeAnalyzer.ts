@@ -79,7 +79,7 @@ export class CauseAnalyzer {
    * next round.
    */
   trigger(step: Step): Step | undefined {
-    for (let effect = step; ; ) {
+    for (let effect = step; ;) {
       const cause = this.#recording.step(effect.causedBy ?? 0)
       if (cause === undefined) return undefined
       const isRound = effect.kind === 'timer' && cause.kind === 'timer' && areEqualAsJson(effect.input, cause.input)
@@ -129,7 +129,7 @@ export class CauseAnalyzer {
     if (actual === undefined || step.node === null) return []
     const writers: WriteThatChangedOutcome[] = []
     let tried = 0
-    for (let until = step.index; tried < MAX_CANDIDATES; ) {
+    for (let until = step.index; tried < MAX_CANDIDATES;) {
       const earlier = this.#writeIndex.lastWriteBefore(step.node, actual.reads, until)
       if (earlier === undefined) break
       until = earlier.index

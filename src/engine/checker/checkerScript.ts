@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../groupItemsBy.ts'
 import type { Address } from '../kernel/role.ts'
 import type { ScenarioAction } from '../scenario/scenario.ts'
 import { toCanonicalJson } from '../text/canonical.ts'
@@ -26,8 +25,8 @@ export function groupEqualActions(
   extraActions: readonly ScenarioAction[],
 ): ScenarioAction[][] {
   const keyOf = ({ at_step: _step, at_ms: _time, ...action }: ScenarioAction) => toCanonicalJson(action)
-  const groups = groupItemsBy(userActions, keyOf)
-  for (const [key, extra] of groupItemsBy(extraActions, keyOf))
+  const groups = Map.groupBy(userActions, keyOf)
+  for (const [key, extra] of Map.groupBy(extraActions, keyOf))
     if (extra.length > (groups.get(key)?.length ?? 0)) groups.set(key, extra)
   return [...groups.values()]
 }

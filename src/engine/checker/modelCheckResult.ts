@@ -16,14 +16,7 @@ export type ModelCheckTransition<M, T> =
  * that the search reached no state in which it could check an `eventually` property.
  */
 export type ModelCheckLimitKind =
-  | 'choices'
-  | 'states'
-  | 'depth'
-  | 'memory'
-  | 'settling'
-  | 'timers'
-  | 'unchecked'
-  | UndecidedLivenessReason
+  'choices' | 'states' | 'depth' | 'memory' | 'settling' | 'timers' | 'unchecked' | UndecidedLivenessReason
 
 /** The result of a search so far. */
 export interface ModelCheckResult {

@@ -6,11 +6,7 @@ import type { NodeStatus, UserOperation } from './world.ts'
 
 /** The kind of event that a step executes. `lost` is the arrival of a message that cannot be delivered. */
 export type StepKind =
-  | 'message'
-  | 'lost'
-  | 'timer'
-  | 'command'
-  | Exclude<KernelInstruction<never>['do'], 'command' | 'fire' | 'steady'>
+  'message' | 'lost' | 'timer' | 'command' | Exclude<KernelInstruction<never>['do'], 'command' | 'fire' | 'steady'>
 
 /** The reason why a message is not delivered. */
 export type LossReason = 'network' | 'partition' | 'receiverDown' | 'dropped'

@@ -33,7 +33,7 @@ export function shrinkNonLinearizableHistory(
   const removeWherePossible = (isRemovable: (entry: RegisterOperation) => boolean) => {
     let candidates = kept.filter((i) => isRemovable(operation(i)))
     for (let size = Math.ceil(candidates.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-      for (let start = 0; start < candidates.length; ) {
+      for (let start = 0; start < candidates.length;) {
         const chunk = new Set(candidates.slice(start, start + size))
         const rest = kept.filter((i) => !chunk.has(i))
         if (fails(rest)) {

@@ -29,8 +29,7 @@ import { addLineNumbersToErrorPaths, type LineValidationError } from './lineErro
 export const HISTORY_LIMITS = { bytes: 64_000_000, operations: 200_000 } as const
 
 export type HistoryParseResult =
-  | { readonly ok: true; readonly operations: readonly ParsedHistoryOperation[] }
-  | ValidationFailure
+  { readonly ok: true; readonly operations: readonly ParsedHistoryOperation[] } | ValidationFailure
 
 /**
  * Parses a history of registers. The text has either one JSON object per operation, or two events per operation in

@@ -3,9 +3,7 @@ import { type Microseconds, millisecondsToMicroseconds } from '../kernel/time.ts
 
 /** A distribution of one-way delays. All time parameters are in milliseconds. */
 export type LatencyDistribution =
-  | number
-  | SimpleDistribution
-  | { readonly kind: 'mixture'; readonly parts: readonly LatencyPart[] }
+  number | SimpleDistribution | { readonly kind: 'mixture'; readonly parts: readonly LatencyPart[] }
 
 type SimpleDistribution =
   | { readonly kind: 'uniform'; readonly min: number; readonly max: number }

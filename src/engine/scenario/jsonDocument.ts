@@ -2,8 +2,7 @@ import type { ValidationError } from './createExpectedGotError.ts'
 import { describeJsonSyntaxError } from './jsonSyntaxError.ts'
 
 type ParsedJsonDocument =
-  | { readonly ok: true; readonly document: unknown }
-  | { readonly ok: false; readonly error: ValidationError }
+  { readonly ok: true; readonly document: unknown } | { readonly ok: false; readonly error: ValidationError }
 
 /** Checks the size of a JSON file and parses it. `noun` names the file in error messages, such as "scenario". */
 export function parseJsonDocument(text: string, noun: string, maxCharacters: number): ParsedJsonDocument {

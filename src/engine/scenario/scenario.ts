@@ -74,8 +74,7 @@ export type ScenarioAction = LabAction<{ readonly do: string }, Address>
 
 /** An action as a form or a menu writes it. The session validates it with the lab's schema, and adds its defaults. */
 export type UnvalidatedAction =
-  | ScenarioAction
-  | (ActionFields & { readonly do: string; readonly [field: string]: unknown })
+  ScenarioAction | (ActionFields & { readonly do: string; readonly [field: string]: unknown })
 
 interface PropertyExpectation {
   readonly property: string

@@ -2,8 +2,7 @@ import type { UrlField } from './urlCodec.ts'
 
 /** The result of parsing the user's input: a value, or an error message that quotes the invalid part. */
 export type ParsedInput<Value> =
-  | { readonly ok: true; readonly value: Value }
-  | { readonly ok: false; readonly error: string }
+  { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly error: string }
 
 const MAX_QUOTED_LENGTH = 20
 

@@ -87,7 +87,7 @@ export function generateQuizQuestionForStep(
 export function selectStepsToAskAbout(context: QuizContext, labGenerators: readonly QuizQuestionGenerator[]): number[] {
   const { recording } = context
   const stops: number[] = []
-  for (let at = 0; stops.length < MAX_SCANNED_STEPS && recording.stopAfter(at) > at; ) {
+  for (let at = 0; stops.length < MAX_SCANNED_STEPS && recording.stopAfter(at) > at;) {
     at = recording.stopAfter(at)
     stops.push(at)
   }

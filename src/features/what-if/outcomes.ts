@@ -1,5 +1,4 @@
 import type { Property } from '../../engine/checker/property.ts'
-import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { distinctItems, idsOfItems, namesOfItems } from '../../engine/text/collections.ts'
 import { capitalize } from '../../engine/text/plural.ts'
@@ -40,9 +39,7 @@ export function groupDeliveryOrdersByOutcome(
     milestones: distinctItems(idsOfItems(result.milestones)).sort(),
     violated: result.broken.filter((name) => !hidden.includes(name) && !neverSatisfied.includes(name)),
   }))
-  const all = [
-    ...groupItemsBy(summaries, ({ milestones, violated }) => JSON.stringify([milestones, violated])).values(),
-  ]
+  const all = [...Map.groupBy(summaries, ({ milestones, violated }) => JSON.stringify([milestones, violated])).values()]
   const isShared = (milestone: string) => summaries.every(({ milestones }) => milestones.includes(milestone))
   return all
     .map((group) => ({

@@ -12,8 +12,7 @@ export type LiveRequest =
 
 /** The worker answers each request once, in order. */
 export type LiveResponse =
-  | { readonly to: LiveRequest['do']; readonly snapshot: LiveSnapshot }
-  | { readonly error: string }
+  { readonly to: LiveRequest['do']; readonly snapshot: LiveSnapshot } | { readonly error: string }
 
 let started: Promise<LiveSession> | undefined
 

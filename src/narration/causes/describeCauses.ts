@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { formatReading, type OutcomeValue } from '../story/outcome.ts'
@@ -25,7 +24,7 @@ export function describeCauses({ experiments }: TestedRun): DescribedCause[] {
       .filter(({ changes }) => changes.includes(change))
       .sort((a, b) => a.changes.length - b.changes.length)
       .flatMap(({ differences, explainedIds }) => differences.filter(({ id }) => explainedIds.has(id)))
-    const differences = Array.from(groupItemsBy(own, ({ id }) => id).values(), ([first]) => {
+    const differences = Array.from(Map.groupBy(own, ({ id }) => id).values(), ([first]) => {
       const { label, value, without } = first as OutcomeDifference
       return { measure: label, value: formatOrNull(value), without: formatOrNull(without) }
     })

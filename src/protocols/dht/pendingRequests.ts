@@ -41,8 +41,7 @@ export function beginDhtRequest<R extends object>(
   const request = (n.requests ?? 0) + 1
   n.requests = request
   const timer = ctx.setTimer({ kind: 'timeout', request }, timeout_us, kind)
-  // In Node.js 20, a spread with extra fields is about 100 times slower than Object.assign.
-  const waiting = Object.assign({}, purpose, { request, timer, to })
+  const waiting = { ...purpose, request, timer, to }
   Object.freeze(waiting)
   n.waiting = Object.freeze([...(n.waiting ?? []), waiting])
   return request

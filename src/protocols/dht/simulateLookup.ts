@@ -39,7 +39,7 @@ export function simulateDhtLookup<S>(
 ): { readonly owner: DhtId; readonly hops: number } | undefined {
   const before: DhtId[] = []
   const dead: DhtId[] = []
-  for (let at = from; before.length < MAX_HOPS; ) {
+  for (let at = from; before.length < MAX_HOPS;) {
     const hop = router.nextHop(members.get(at) as S, at, key, dead, before)
     if (hop === null) return undefined
     if (members.get(hop.next) === undefined) {

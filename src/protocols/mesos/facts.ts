@@ -170,11 +170,7 @@ export type MesosFrameworkFact = FactUnionFromTable<{
 }>
 
 export type MesosFact =
-  | MesosAllocationFact
-  | MesosMembershipFact
-  | MesosAgentOrFrameworkFact
-  | MesosAgentFact
-  | MesosFrameworkFact
+  MesosAllocationFact | MesosMembershipFact | MesosAgentOrFrameworkFact | MesosAgentFact | MesosFrameworkFact
 
 export type MesosHandlerContext = HandlerContext<MesosMessage, MesosTimer, MesosFact>
 /** Reports to the narration that the master has ignored a message from the node `from`. */

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import type { MutablePseudocodeLine } from '../../engine/scenario/codeMutations.ts'
 import {
   createExpectedGotError,
@@ -161,7 +160,7 @@ function validateWorkload(
 /** Returns the largest number of puts to a single key. */
 function getMaxPutsPerKey(actions: readonly QuorumAction[]): number {
   const puts = actions.filter((action) => action.do === 'put')
-  return Math.max(0, ...Array.from(groupItemsBy(puts, ({ key }) => key).values(), ({ length }) => length))
+  return Math.max(0, ...Array.from(Map.groupBy(puts, ({ key }) => key).values(), ({ length }) => length))
 }
 
 /** Formats names as "N1, N2, N3", and abbreviates a long list. */

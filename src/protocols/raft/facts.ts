@@ -42,11 +42,7 @@ export type RaftElectionCause = 'timeout' | 'onlyMember' | ServersCountedTowardM
 
 /** The reason why a leader sends AppendEntries to all followers. */
 export type RaftBroadcastCause =
-  | 'elected'
-  | 'clientRequest'
-  | 'changeRequest'
-  | 'nextConfiguration'
-  | 'finalConfiguration'
+  'elected' | 'clientRequest' | 'changeRequest' | 'nextConfiguration' | 'finalConfiguration'
 
 /** The effect of AppendEntries or InstallSnapshot on the receiver's log. `index` is the index in its reply. */
 export type FollowerLogUpdateOutcome = { readonly index: number } & (

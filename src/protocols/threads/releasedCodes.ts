@@ -40,8 +40,7 @@ export const THREADS_OUTCOME_CODES = {
 export type NonNumericThreadsOutcome = keyof typeof THREADS_OUTCOME_CODES
 
 export type ThreadsOutcome =
-  | { readonly kind: NonNumericThreadsOutcome }
-  | { readonly kind: 'counter' | 'haircuts'; readonly count: number }
+  { readonly kind: NonNumericThreadsOutcome } | { readonly kind: 'counter' | 'haircuts'; readonly count: number }
 
 export function encodeThreadsOutcome(outcome: ThreadsOutcome): string {
   if (!('count' in outcome)) return THREADS_OUTCOME_CODES[outcome.kind]

@@ -52,8 +52,7 @@ export const THREAD_SCHEDULING_TIMER = { kind: 'turn' } as const
 export type ThreadsTimer = typeof THREAD_SCHEDULING_TIMER
 
 export type ThreadsCommand =
-  | { readonly do: 'start' }
-  | { readonly do: 'schedule'; readonly by: ThreadsConfig['scheduler'] }
+  { readonly do: 'start' } | { readonly do: 'schedule'; readonly by: ThreadsConfig['scheduler'] }
 
 interface ThreadInboxMessage {
   readonly from: string

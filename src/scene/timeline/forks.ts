@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { ascendingBy, idsOfItems } from '../../engine/text/collections.ts'
 
 /** The data needed to lay out a branch: its id, and the step at which it forks from its parent. */
@@ -21,7 +20,7 @@ export interface BranchForkPoint {
 export function findForkPoints(branches: readonly BranchIdAndParent[], current: number): BranchForkPoint[] {
   const sharedUntil = new Map<number, number>()
   let until = Infinity
-  for (let branch = branches[current]; branch !== undefined; ) {
+  for (let branch = branches[current]; branch !== undefined;) {
     sharedUntil.set(branch.id, until)
     if (branch.origin === undefined) break
     until = Math.min(until, forkStep(branch))
@@ -30,14 +29,14 @@ export function findForkPoints(branches: readonly BranchIdAndParent[], current: 
   const forking = branches.filter(
     (branch) => branch.origin && forkStep(branch) <= (sharedUntil.get(branch.origin.parent) ?? -1),
   )
-  return [...groupItemsBy(forking, forkStep)]
+  return [...Map.groupBy(forking, forkStep)]
     .map(([step, group]) => ({ step, branches: idsOfItems(group) }))
     .sort(ascendingBy('step'))
 }
 
 /** Returns the branches' ids in depth-first order, with siblings in order of creation. */
 export function listBranchesDepthFirst(branches: readonly BranchIdAndParent[]): number[] {
-  const children = groupItemsBy(branches, ({ origin }) => origin?.parent)
+  const children = Map.groupBy(branches, ({ origin }) => origin?.parent)
   const idsBelow = (parent: number | undefined): number[] =>
     children.get(parent)?.flatMap(({ id }) => [id, ...idsBelow(id)]) ?? []
   return idsBelow(undefined)

@@ -7,7 +7,7 @@ export async function readStreamUpTo(
 ): Promise<Blob | undefined> {
   const reader = stream.getReader()
   const chunks: BlobPart[] = []
-  for (let size = 0; size <= maxBytes; ) {
+  for (let size = 0; size <= maxBytes;) {
     const { done, value } = await reader.read()
     if (done) return new Blob(chunks)
     chunks.push(value)

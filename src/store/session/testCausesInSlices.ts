@@ -17,7 +17,7 @@ export async function testCausesInSlices(
       await whenAnimationEnds()
       await new Promise<void>(yieldThen)
       if (!isWanted()) return undefined
-      for (const end = performance.now() + SLICE_ms; performance.now() < end; ) {
+      for (const end = performance.now() + SLICE_ms; performance.now() < end;) {
         const { done, value } = testing.next()
         if (done) return { tested: value ?? untested, isTooLarge: value === undefined }
       }

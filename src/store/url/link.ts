@@ -75,8 +75,7 @@ export interface LinkError {
 }
 
 export type LinkParseResult =
-  | { readonly ok: true; readonly link: ParsedLink }
-  | { readonly ok: false; readonly problem: LinkError }
+  { readonly ok: true; readonly link: ParsedLink } | { readonly ok: false; readonly problem: LinkError }
 
 /** The parts of a session that are stored in a link. */
 export interface SessionStateInLink {

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import { formatChartNumber } from '../formatChartNumber.ts'
 
@@ -111,7 +110,7 @@ export function describeChart({ title, x, y, curves }: ChartModel): string {
  */
 export function formatChartCitations({ curves }: ChartModel): readonly string[] {
   const cited = curves.filter(({ source }) => source !== undefined)
-  return [...groupItemsBy(cited, ({ source }) => source)].map(([source, group], _, all) =>
+  return [...Map.groupBy(cited, ({ source }) => source)].map(([source, group], _, all) =>
     all.length === 1 ? `Source of dashed lines: ${source}.` : `${namesOfItems(group).join(' and ')}: ${source}.`,
   )
 }

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../../engine/groupItemsBy.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { type ChartModel, filterPlottablePoints, isVerticalLine } from './chartModel.ts'
 import { placeChartLabels } from './labels.ts'
@@ -72,7 +71,7 @@ const MAX_POINTS = 1000
 /** Keeps only the highest and the lowest point in each pixel column. The resulting line covers the same pixels. */
 function downsample(points: readonly ChartPointWithPixelPosition[]): readonly ChartPointWithPixelPosition[] {
   if (points.length <= MAX_POINTS) return points
-  return [...groupItemsBy(points, ({ x }) => Math.round(x)).values()].flatMap((column) => {
+  return [...Map.groupBy(points, ({ x }) => Math.round(x)).values()].flatMap((column) => {
     const low = column.reduce((a, b) => (b.y < a.y ? b : a))
     const high = column.reduce((a, b) => (b.y > a.y ? b : a))
     return low === high ? [low] : [low, high]

@@ -6,14 +6,11 @@ import styles from './Table.module.css'
  * hides the column.
  */
 type ColumnTitle =
-  | string
-  | false
-  | (Omit<ComponentProps<'th'>, 'title'> & { title: ReactNode; field?: string; 'data-detail'?: string })
+  string | false | (Omit<ComponentProps<'th'>, 'title'> & { title: ReactNode; field?: string; 'data-detail'?: string })
 
 /** The cells of a row, one for each column. The first is the row's header. The object form adds data attributes. */
 type TableRow =
-  | readonly ReactNode[]
-  | { readonly cells: readonly ReactNode[]; readonly [data: `data-${string}`]: unknown }
+  readonly ReactNode[] | { readonly cells: readonly ReactNode[]; readonly [data: `data-${string}`]: unknown }
 
 export interface TableProps extends ComponentProps<'table'> {
   caption?: string

@@ -15,7 +15,7 @@ import { chordDocument, publicFile, publicScenario, publicText } from '../../sup
 const root = fileURLToPath(new URL('../../..', import.meta.url))
 
 /** The arguments that start the command line from its sources, as `npm run cli` does. */
-const SOURCES = ['--import', 'tsx', 'src/cli/main.ts']
+const SOURCES = ['src/cli/main.ts']
 
 function cli(args: readonly string[], input = '', options = {}, program = [inject('cli')]) {
   const { status, stdout, stderr } = spawnSync(process.execPath, [...program, ...args], {

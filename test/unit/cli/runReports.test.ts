@@ -75,7 +75,7 @@ test('the watchdog prints a line while the main thread is blocked', { timeout: 0
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const log = join(folder, 'stderr')
   const file = openSync(log, 'w')
-  const { status } = spawnSync(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', program], {
+  const { status } = spawnSync(process.execPath, ['--input-type=module', '-e', program], {
     stdio: ['ignore', 'ignore', file],
   })
   closeSync(file)

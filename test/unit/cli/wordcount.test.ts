@@ -169,7 +169,7 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
       for (const data of [text, `\ufeff${text}`, Buffer.from(`\ufeff${text}`, 'utf16le')]) {
         writeFileSync(file, data)
         // Also run from the sources, which start their workers differently from the package.
-        const program = data === text ? ['--import', 'tsx', 'src/cli/main.ts'] : undefined
+        const program = data === text ? ['src/cli/main.ts'] : undefined
         const { status, stdout, stderr } = wordcount([file, '--top', '5', '--split-bytes', '1000000'], '', program)
         expect(status, stderr).toBe(0)
         expect(JSON.parse(stdout)).toMatchObject(expected)

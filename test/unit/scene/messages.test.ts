@@ -35,7 +35,7 @@ function checkTones(name: string) {
   const { protocol, recording } = recordingOf(name)
   const mistakes: string[] = []
   let quotedMessages = 0
-  for (let cursor = recording.stopAfter(0); cursor > 0; ) {
+  for (let cursor = recording.stopAfter(0); cursor > 0;) {
     const frame = recording.frame(cursor)
     const sentence = narrationForFrame(frame, protocol, '')
     const quoted = new Set(sentence.flatMap((part) => part.call ?? []))

@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from 'react'
 import type { RejectedFile, ReplacedFile } from '../../../assignments/grades.ts'
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { appendToGroup } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
@@ -63,7 +62,7 @@ export function ReplacedFiles({ replaced }: { replaced: readonly ReplacedFile[] 
       <section className={styles.problems} aria-label="Replaced files">
         <h2>A later download replaced {formatCountWithSeparators(replaced.length, 'file')}</h2>
         <LongList
-          entries={[...groupItemsBy(replaced, ({ submitter }) => submitter)]}
+          entries={[...Map.groupBy(replaced, ({ submitter }) => submitter)]}
           render={([submitter, files]) => (
             <>
               <bdi>{submitter}</bdi>

@@ -75,7 +75,7 @@ export class BufferedFile {
   flush(): void {
     const content = this.buffer.take()
     runAndWrapWriteErrors(this.path, () => {
-      for (let done = 0; done < content.length; ) done += writeSync(this.#descriptor as number, content, done)
+      for (let done = 0; done < content.length;) done += writeSync(this.#descriptor as number, content, done)
     })
     this.#flushedBytes += content.length
   }

@@ -136,7 +136,7 @@ export class SortBuffer {
     const { bytes } = this.#data
     let isBlockOpen = false
     for (let line = this.#firstLines[key] as number; line !== NONE; line = this.#nextLines[line] as number) {
-      for (let copies = this.#lineCopies[line] as number; copies > 0; ) {
+      for (let copies = this.#lineCopies[line] as number; copies > 0;) {
         if (!isBlockOpen)
           writer.startBlock(bytes, sortKeyStart, this.#keyStarts[key] as number, this.#keyEnds[key] as number)
         copies -= writer.addLine(bytes, this.#lineStarts[line] as number, this.#lineEnds[line] as number, copies)

@@ -177,7 +177,7 @@ export function forEachPairInBlock(
 ): void {
   const { bytes } = block
   const keyLength = block.keyEnd - block.start
-  for (let start = block.start; start < block.end; ) {
+  for (let start = block.start; start < block.end;) {
     const valueStart = start + keyLength + separatorLength
     let end = valueStart
     while (bytes[end] !== LINE_FEED) end++

@@ -77,7 +77,7 @@ function findForwardedQuery(
 
 /** Yields a step, then the step that caused it, and so on. */
 function* causalChain({ recording }: OverlayFrame, first: OverlayStep | undefined): Generator<OverlayStep> {
-  for (let step = first; step !== undefined; ) {
+  for (let step = first; step !== undefined;) {
     yield step
     const cause = step.messageId === null ? step.causedBy : recording.message(step.messageId)?.sentStep
     step = cause == null || cause >= step.index ? undefined : recording.step(cause)

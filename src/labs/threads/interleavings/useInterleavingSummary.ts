@@ -53,7 +53,7 @@ export function useInterleavingSummary(scenario: ThreadsScenario): {
   useEffect(() => {
     if (search === undefined || all !== undefined || search.states > MAX_THREAD_STATES_TO_EXPLORE) return
     const timer = setTimeout(() => {
-      for (const end = performance.now() + SLICE_ms; performance.now() < end && !resultCache.has(key); )
+      for (const end = performance.now() + SLICE_ms; performance.now() < end && !resultCache.has(key);)
         if (search.search(10)) resultCache.set(key, search.all(MAX_LISTED))
       next()
     })

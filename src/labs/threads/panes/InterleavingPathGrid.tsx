@@ -22,7 +22,7 @@ export function InterleavingPathGrid({ picture: { frame, survey } }: { picture: 
     return line === null ? ids.length : ids.indexOf(line)
   }
   const stops = [0]
-  for (let step = 0; step < frame.cursor && frame.recording.stopAfter(step) > step; ) {
+  for (let step = 0; step < frame.cursor && frame.recording.stopAfter(step) > step;) {
     step = frame.recording.stopAfter(step)
     if (step <= frame.cursor) stops.push(step)
   }

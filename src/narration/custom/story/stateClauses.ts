@@ -1,5 +1,4 @@
 // Describes the states of an unknown protocol, without interpreting them.
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { type Step, stateChangesOf } from '../../../engine/record/step.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
@@ -51,7 +50,7 @@ export function describeValuesRead(run: FinishedCustomRun, invariantIndex: numbe
     }),
   )
   const clauses = Array.from(
-    groupItemsBy(values, ({ text }) => text),
+    Map.groupBy(values, ({ text }) => text),
     ([text, owners]) => {
       const names =
         owners.length > MAX_NAMED_VALUES ? `${owners.length} nodes` : LIST.format(owners.map(({ node }) => `[${node}]`))

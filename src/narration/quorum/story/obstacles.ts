@@ -1,6 +1,5 @@
 // Finds out why a message had no effect, or why a replica lacks a value. Needs no facts, so it works on long runs too.
 
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
@@ -160,7 +159,7 @@ export function describeReplicaObstacles(obstacles: readonly (ReplicaObstacle | 
     .filter(isNotUndefined)
     .filter(({ node }, i, all) => all.findIndex((other) => other.node === node) === i)
   return joinSentences(
-    Array.from(groupItemsBy(firstOfEachNode, ({ before, after }) => `${before} ${after}`).values(), (group) => {
+    Array.from(Map.groupBy(firstOfEachNode, ({ before, after }) => `${before} ${after}`).values(), (group) => {
       const { before = '', after = '' } = group[0] as ReplicaObstacle
       const isPlural = group.length > 1
       const verb = isPlural && before === '' ? after.replace(/^ was/, ' were') : after

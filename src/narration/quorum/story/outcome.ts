@@ -1,7 +1,6 @@
 // Lists the values of a quorum run, the most important first.
 
 import { max, min } from 'd3-array'
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
@@ -79,7 +78,7 @@ const isRequestOfUser = ({ changes }: FinishedQuorumRun, { request }: QuorumValu
 const countByVerb = (verbs: readonly string[]): string =>
   sentenceToText(
     joinSentences(
-      Array.from(groupItemsBy(verbs, String), ([verb, group]) => [
+      Array.from(Map.groupBy(verbs, String), ([verb, group]) => [
         formatCount(group.length, QUORUM_REQUEST_TERMS[verb]?.noun ?? verb),
       ]),
     ),

@@ -123,7 +123,7 @@ function followLookup(ring: Ring, bits: number, question: ChordLookupQuestion): 
     mode: 'recursive',
   })
   const hops: ExerciseHop[] = []
-  for (let from = question.from; ; ) {
+  for (let from = question.from; ;) {
     const state = ring.get(from) as ChordState
     const hop = router.nextHop(state, from, key, [], [])
     if (hop === null || hop.next === from) return { ...question, owner: from, hops }

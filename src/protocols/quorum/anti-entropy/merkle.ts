@@ -1,6 +1,5 @@
 import { sha1 } from '@noble/hashes/legacy.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { listVersions, type ReplicaValue } from '../versions.ts'
 
 /** The path of the tree's root. A child's path is its parent's path followed by 0 or 1. */
@@ -31,7 +30,7 @@ export function buildMerkleTree(
   copies: readonly (readonly [key: string, copy: ReplicaValue])[],
   depth: number,
 ): MerkleTree {
-  const leaves = groupItemsBy(copies, ([key]) => getMerkleLeafPathForKey(key, depth))
+  const leaves = Map.groupBy(copies, ([key]) => getMerkleLeafPathForKey(key, depth))
   const tree: MerkleTree = {}
   const hashAt = (path: string): string => {
     const isLeaf = getMerkleLevel(path) === depth

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { createOperationChangePoller } from '../../../engine/kernel/operationChanges.ts'
 import type { UserOperation, World } from '../../../engine/kernel/world.ts'
 import {
@@ -83,7 +82,7 @@ export function checkQuorumLinearizability(
 }
 
 const groupByKey = (operations: readonly UserOperation[]) =>
-  groupItemsBy(operations, (operation) => quorumRequestOf(operation).key)
+  Map.groupBy(operations, (operation) => quorumRequestOf(operation).key)
 
 const countReturned = (operations: readonly UserOperation[] = []): number =>
   operations.filter((operation) => operation.returned_us !== undefined).length

@@ -1,4 +1,3 @@
-import { groupItemsBy } from '../../../engine/groupItemsBy.ts'
 import { chooseReplicasToAskFirst } from '../client/getCoordinator.ts'
 import type { QuorumAction } from '../config.ts'
 import type { QuorumNodeName } from '../messages.ts'
@@ -20,7 +19,7 @@ export function findReplicaSymmetryClasses(traits: QuorumScenarioTraits): Quorum
   const { nodes, votes, antiEntropy_us } = traits.quorum
   // Periodic anti-entropy visits the other replicas in a fixed order.
   if (antiEntropy_us !== undefined) return []
-  const classes = groupItemsBy(nodes, (name) => {
+  const classes = Map.groupBy(nodes, (name) => {
     const roles = traits.actions.map((action) => roleInAction(name, action, traits))
     return JSON.stringify([countVotes([name], votes), roles, LIKE_A_FIELD_NAME.test(name) && name])
   })

@@ -47,7 +47,7 @@ export function matchInputFiles(path: string, names: readonly string[], line: nu
 /** Turns `{a,b}.txt` into `a.txt` and `b.txt`. Stops as soon as there are too many alternatives. */
 function expandBraces(pattern: string): string[] {
   const patterns = [pattern]
-  for (let i = 0; i < patterns.length && patterns.length <= MAX_ALTERNATIVES; ) {
+  for (let i = 0; i < patterns.length && patterns.length <= MAX_ALTERNATIVES;) {
     const [, before, choices, after] = /^(.*?)\{([^{}]*)\}(.*)$/.exec(patterns[i] as string) ?? []
     if (choices === undefined) i++
     else patterns.splice(i, 1, ...choices.split(',').map((choice) => `${before}${choice}${after}`))

@@ -52,14 +52,7 @@ export interface PausedSparkProgram {
  * takes one list, which is a whole partition. 'each' returns nothing.
  */
 export type SparkUserFunctionCallMode =
-  | 'map'
-  | 'flatMap'
-  | 'test'
-  | 'fold'
-  | 'combine'
-  | 'iterate'
-  | 'each'
-  | 'partition'
+  'map' | 'flatMap' | 'test' | 'fold' | 'combine' | 'iterate' | 'each' | 'partition'
 
 /** An object as the sandbox returns it, with a stack trace in place of its line and column. */
 type WithStack<T> = Omit<T, 'line' | 'column' | 'name'> & { readonly stack: string }

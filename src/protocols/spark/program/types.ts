@@ -2,12 +2,7 @@ import type { PysparkRecording } from '../python/recordingField.ts'
 
 /** Any JSON value. A pair is an array with two elements. */
 export type SparkRecord =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly SparkRecord[]
-  | { readonly [field: string]: SparkRecord }
+  null | boolean | number | string | readonly SparkRecord[] | { readonly [field: string]: SparkRecord }
 
 export type SparkRecords = readonly SparkRecord[]
 

@@ -105,11 +105,11 @@ export function createChunkSearcher({
   return ({ bytes, offset, line }) => {
     const splits = new Map<number, SplitOccurrences>()
     let [words, lineBreaks] = [0, 0]
-    for (let from = 0; from < bytes.length; ) {
+    for (let from = 0; from < bytes.length;) {
       const lineEnd = findLineEnding(bytes, from)
       const end = lineEnd < 0 ? bytes.length : lineEnd
       const text = decoder.decode(bytes.subarray(from, end))
-      for (let at = mayHave(text) ? 0 : text.length; at < text.length; ) {
+      for (let at = mayHave(text) ? 0 : text.length; at < text.length;) {
         while (at < text.length && isWordSeparator(text.charCodeAt(at))) at++
         const start = at
         while (at < text.length && !isWordSeparator(text.charCodeAt(at))) at++
