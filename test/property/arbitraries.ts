@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { LatencyDistribution } from '../../src/engine/network/latency.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Protocol } from '../../src/engine/run/protocol.ts'

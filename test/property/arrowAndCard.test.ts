@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { lengthOfArrowHead, shapeArrow } from '../../src/scene/graphics/arrowShape.ts'
 import { CARD_DENSITIES, heightOfCard, layOutCard } from '../../src/scene/graphics/cardLayout.ts'
@@ -23,9 +23,9 @@ describe('an arrow', () => {
     return { tip, length: distance(interpolatePoints(left, right, 0.5), tip) }
   }
 
-  test('has its tip at the end of its path, and its line leads from the start into the head', () => {
+  test('has its tip at the end of its path, and its line leads from the start into the head', async () => {
     const head = fc.constantFrom('solid', 'open')
-    fc.assert(
+    await fc.assert(
       fc.property(path, between(1, 6), head, between(0, 100), (path, width, head, percent) => {
         const shape = shapeArrow(path, width, head, percent / 100)
         const [line, { tip, length }] = [listPoints(shape.line), measureHead(shape.head)]
@@ -38,8 +38,8 @@ describe('an arrow', () => {
     )
   })
 
-  test('has the same tip and start if its path is given as an SVG path', () => {
-    fc.assert(
+  test('has the same tip and start if its path is given as an SVG path', async () => {
+    await fc.assert(
       fc.property(path, between(1, 6), (path, width) => {
         const shape = shapeArrow(travelPathToSvg(path), width, 'solid')
         const [line, { tip, length }] = [listPoints(shape.line), measureHead(shape.head)]
@@ -83,8 +83,8 @@ describe('a card', () => {
     bodies: fc.array(fc.record({ width: between(1, 300), height: between(1, 150) }), { maxLength: 3 }),
   })
 
-  test('keeps its swatch, title, note and body inside its box and apart', () => {
-    fc.assert(
+  test('keeps its swatch, title, note and body inside its box and apart', async () => {
+    await fc.assert(
       fc.property(box, content, (box, content) => {
         const { density, swatch, title, note, body, bodyBox } = layOutCard(box, content)
         const titleWidth = estimateTextWidth(title.text, density.titleSize)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { chordResult, chordScenario } from '../support/scenarios.ts'
@@ -39,7 +39,7 @@ const longLists = fc.record({
 
 test('Chord: the remedy for a large ring, which is offered without a trial run, makes the ring ideal', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   const fault = fc.oneof(
     fc.constantFrom({ do: 'crash', node: 100 }, { do: 'join', node: 101, via: 1000 }),
     fc.record({
@@ -48,7 +48,7 @@ test('Chord: the remedy for a large ring, which is offered without a trial run, 
       seed: fc.integer({ min: 1, max: 50 }),
     }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(config, longLists), fault, (given, action) => {
       const nodes = Array.from({ length: 70 }, (_, i) => 50 * i)
       const resultOf = (actions) => chordResult(chordScenario(actions, { config: { bits: 12, nodes, ...given } }))
@@ -84,9 +84,9 @@ test.each([
 
 test('Chord: every broken run reports why it is stuck, and the remedies repair it within a few rounds', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   let brokenRuns = 0
-  fc.assert(
+  await fc.assert(
     fc.property(
       config,
       fc.uniqueArray(event, { minLength: 1, maxLength: 3, selector: (one) => JSON.stringify(one) }),

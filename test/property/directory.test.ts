@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   canApplyMembershipChange,
@@ -32,8 +32,8 @@ function isIn(key: number, [first, last]: readonly [number, number]): boolean {
   }
 }
 
-test('consistent hashing moves only the keys of the node that joins or leaves', () => {
-  fc.assert(
+test('consistent hashing moves only the keys of the node that joins or leaves', async () => {
+  await fc.assert(
     fc.property(rings, ({ nodes, keys, which }) => {
       const id = nodes[which % nodes.length] as number
       const without = nodes.filter((node) => node !== id)
@@ -46,8 +46,8 @@ test('consistent hashing moves only the keys of the node that joins or leaves', 
   )
 })
 
-test('modulo hashing moves exactly the keys whose remainder changes', () => {
-  fc.assert(
+test('modulo hashing moves exactly the keys whose remainder changes', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat()), fc.integer({ min: 1, max: 100 }), (keys, nodes) => {
       const direct = keys.reduce((count, key) => count + Number(key % nodes !== key % (nodes + 1)), 0)
       expect(keysMovedByModuloHashing(keys, nodes, nodes + 1).length).toBe(direct)
@@ -99,15 +99,15 @@ const urlStates = fc.oneof(
   }),
 )
 
-test('the page’s state survives a round trip through the URL', () => {
-  fc.assert(
+test('the page’s state survives a round trip through the URL', async () => {
+  await fc.assert(
     fc.property(urlStates, (state) => {
       expect(directoryPageUrlCodec.parse(directoryPageUrlCodec.format(state))).toEqual({ state: state, errors: [] })
     }),
   )
 })
 
-test('any URL parses to a valid state that survives a round trip', () => {
+test('any URL parses to a valid state that survives a round trip', async () => {
   const hostile = fc.oneof(
     fc.string({ maxLength: 60 }),
     fc
@@ -118,7 +118,7 @@ test('any URL parses to a valid state that survives a round trip', () => {
       return `keys/32/1/14/0/${script}${more}`
     }),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(hostile, (rest) => {
       const place = directoryPageUrlCodec.read(rest)
       const { keys } = place

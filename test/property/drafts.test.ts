@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { isStateDraftProxy, produceNextState } from '../../src/engine/record/draft.ts'
 
@@ -73,8 +73,8 @@ function containsDraft(value: unknown): boolean {
   return isStateDraftProxy(value) || Object.values(value).some(containsDraft)
 }
 
-test('changing a draft gives the same result as changing the state in place, and leaves the old state intact', () => {
-  fc.assert(
+test('changing a draft gives the same result as changing the state in place, and leaves the old state intact', async () => {
+  await fc.assert(
     fc.property(state, fc.array(mutation, { maxLength: 6 }), (before, mutations) => {
       const old = structuredClone(before)
       const inPlace = structuredClone(before)

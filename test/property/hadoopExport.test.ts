@@ -1,6 +1,6 @@
 /** @module-tag slow */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, beforeEach, expect, test } from 'vitest'
 import { loadMapReduceSandbox } from '../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { runPipe, simulatedOutput } from '../support/exportedJob.ts'
@@ -151,7 +151,7 @@ const chain = fc.oneof(
   jobThatEmits.map((job) => ({ ...job, repeat: 2 })),
 )
 
-function expectPipeEqualsRun(configs: fc.Arbitrary<object>, numRuns: number): void {
+async function expectPipeEqualsRun(configs: fc.Arbitrary<object>, numRuns: number): Promise<void> {
   let withOutput = 0
   const property = fc.property(configs, (drawn) => {
     const scenario = read({
@@ -166,7 +166,7 @@ function expectPipeEqualsRun(configs: fc.Arbitrary<object>, numRuns: number): vo
     expect({ status, stdout }).toEqual({ status: expected === undefined ? 1 : 0, stdout: expected ?? '' })
     if (expected) withOutput++
   })
-  fc.assert(property, { numRuns })
+  await fc.assert(property, { numRuns })
   // Two jobs that both fail would also be equal.
   expect(withOutput).toBeGreaterThanOrEqual(numRuns / 2)
 }

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   outcomeOfVerdict,
@@ -52,6 +52,6 @@ test.each([
   ['after many nodes have crashed', ringsWithFailedNodes],
   ['agents, frameworks and masters fail', faultyClusters],
   ['offers are answered manually', mesosScenarios],
-] as const)('the incremental checker agrees with a full check after every step: %s', (_, runs) => {
-  fc.assert(fc.property(runs, expectSameVerdicts), { seed: 11, numRuns: inputCount(40) })
+] as const)('the incremental checker agrees with a full check after every step: %s', async (_, runs) => {
+  await fc.assert(fc.property(runs, expectSameVerdicts), { seed: 11, numRuns: inputCount(40) })
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Address, HandlerContext, ProtocolBehavior, Role } from '../../src/engine/kernel/role.ts'
 import type { UserOperation, World } from '../../src/engine/kernel/world.ts'
 import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
@@ -40,7 +40,7 @@ export interface Law {
   /** How many inputs the test tries. */
   readonly runs: number
   /** Tries `runs` inputs generated from `seed`. By default, uses the global seed of the tests. */
-  check(runs: number, seed?: number): Failure | undefined
+  check(runs: number, seed?: number): Promise<Failure | undefined>
 }
 
 /** The smallest input found that violates a law. */
@@ -55,20 +55,28 @@ export function law<I>(title: string, runs: number, inputs: fc.Arbitrary<I>, hol
   return {
     title,
     runs: inputCount(runs),
-    check(numRuns, seed) {
-      const details = fc.check(
-        fc.property(inputs, (input) => {
-          holds(input)
-        }),
-        { numRuns, ...(seed === undefined ? {} : { seed }) },
-      )
-      if (!details.failed) return undefined
-      return {
-        error: details.errorInstance,
-        seed: details.seed,
-        path: details.counterexamplePath ?? '',
-        counterexample: details.counterexample?.[0],
-      }
+    async check(numRuns, seed) {
+      let failure: Failure | undefined
+      const keepFailure: fc.Plugin<[I]> = () => ({
+        onAllRunsComplete(details) {
+          if (!details.failed) return
+          failure = {
+            error: details.errorInstance,
+            seed: details.seed,
+            path: details.counterexamplePath ?? '',
+            counterexample: details.counterexample?.[0],
+          }
+        },
+      })
+      const property = fc.property(inputs, (input) => {
+        holds(input)
+      })
+      await fc
+        .assert(property, { numRuns, ...(seed === undefined ? {} : { seed }), plugins: [keepFailure] })
+        .catch((error) => {
+          if (failure === undefined) throw error
+        })
+      return failure
     },
   }
 }

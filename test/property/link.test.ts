@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
@@ -71,8 +71,8 @@ describe.each([
 ])('links into $tier scenarios', ({ names, tags, roundTrips, truncations }) => {
   const targets = linkTargetsIn(names)
 
-  test('parsing a link gives the scenario, branch and step that it was written for', { tags }, () => {
-    fc.assert(
+  test('parsing a link gives the scenario, branch and step that it was written for', { tags }, async () => {
+    await fc.assert(
       fc.property(targets, ({ source, scenario, tree, branch, cursor }) => {
         const path = formatLink({ source, scenario, tree, branch, cursor }) as string
         expect(path).toMatch(/^[\w/~-]+$/)
@@ -96,9 +96,9 @@ describe.each([
     )
   })
 
-  test('a truncated link is rejected, or gives a less specific position in the same scenario', { tags }, () => {
+  test('a truncated link is rejected, or gives a less specific position in the same scenario', { tags }, async () => {
     let readPrefixes = 0
-    fc.assert(
+    await fc.assert(
       fc.property(targets, (target) => {
         const path = formatLink(target) as string
         for (let end = 0; end < path.length; end++) {
@@ -119,7 +119,7 @@ describe.each([
 })
 
 describe('link parsing', () => {
-  test('any text is either parsed or rejected, and never throws', () => {
+  test('any text is either parsed or rejected, and never throws', async () => {
     let refused = 0
     const segment = fc.oneof(
       fc.string({ maxLength: 40 }),
@@ -130,7 +130,7 @@ describe('link parsing', () => {
       fc.json().map((json) => compressForUrl({ v: 1, branches: JSON.parse(json), current: 0 })),
       fc.constantFrom('chord', 'chord-join-50', '3', ''),
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(segment, { maxLength: 5 }), (segments) => {
         const result = parseLink(`/${segments.join('/')}`)
         if (result.ok) return
@@ -144,8 +144,8 @@ describe('link parsing', () => {
 })
 
 describe('packed data', () => {
-  test('survives a round trip, and never unpacks to another value when one byte is changed', () => {
-    fc.assert(
+  test('survives a round trip, and never unpacks to another value when one byte is changed', async () => {
+    await fc.assert(
       fc.property(fc.json(), fc.nat(), fc.integer({ min: 1, max: 255 }), (json, at, change) => {
         const value = JSON.parse(json)
         const text = compressForUrl(value)

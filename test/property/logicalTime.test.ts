@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { checkCutConsistency, largestConsistentCut } from '../../src/engine/logical-time/consistentCut.ts'
 import { buildEventHistory } from '../../src/engine/logical-time/eventHistory.ts'
@@ -51,16 +51,16 @@ function directCausality(recording) {
 
 const options = { numRuns: inputCount(500) }
 
-test('the random runs have losses, received duplicates and crashes', { tags: ['slow'] }, () => {
-  const samples = fc.sample(runs, { numRuns: 100, seed: 1 })
+test('the random runs have losses, received duplicates and crashes', { tags: ['slow'] }, async () => {
+  const samples = await fc.sample(runs, { numRuns: 100, seed: 1 })
   const messages = samples.flatMap(({ history }) => history.messages)
   expect(messages.some(({ isLost }) => isLost)).toBe(true)
   expect(messages.some(({ record, receive }) => record.copyOf !== undefined && receive)).toBe(true)
   expect(samples.some(({ recording }) => recording.steps.some(({ kind }) => kind === 'crash'))).toBe(true)
 })
 
-test('timestamps count the causal past and its longest chain', { tags: ['slow'] }, () => {
-  fc.assert(
+test('timestamps count the causal past and its longest chain', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(runs, ({ history, events }) => {
       const chainLengths = []
       const expected = events.map(({ node, step, kind, past }, index) => {
@@ -77,8 +77,8 @@ test('timestamps count the causal past and its longest chain', { tags: ['slow'] 
   )
 })
 
-test('happens-before is the transitive closure, and a causal path follows its edges', { tags: ['slow'] }, () => {
-  fc.assert(
+test('happens-before is the transitive closure, and a causal path follows its edges', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(runs, ({ history, events }) => {
       const isEdge = (a, b) => (a.node === b.node ? a.index < b.index : events[b.index].causes.includes(a.index))
       const wrongPairs = history.events.flatMap((a) =>
@@ -98,8 +98,8 @@ test('happens-before is the transitive closure, and a causal path follows its ed
   )
 })
 
-test('a cut is consistent exactly if it contains the causal past of its events', { tags: ['slow'] }, () => {
-  fc.assert(
+test('a cut is consistent exactly if it contains the causal past of its events', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(runs, fc.array(fc.nat(), { minLength: 8 }), ({ history, events, messages }, counts) => {
       const cut = history.eventsByNode.map((own, node) => counts[node % counts.length] % (own.length + 1))
       const inside = new Set(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
 import { type MapReduceConfig, workerConfigsOf } from '../../src/protocols/mapreduce/config.ts'

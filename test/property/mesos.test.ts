@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
@@ -27,8 +27,8 @@ describe('the same laws on a few clusters', () => {
 
 // Some laws apply only to certain runs. If the generators stopped producing those runs, the laws would pass unnoticed.
 describe('the generated clusters meet the conditions of the laws', () => {
-  const finishedRuns = (scenarios) =>
-    fc.sample(scenarios, { numRuns: 12, seed: 1 }).map((scenario) => {
+  const finishedRuns = async (scenarios) =>
+    (await fc.sample(scenarios, { numRuns: 12, seed: 1 })).map((scenario) => {
       const run = new ScenarioRun(narratedMesosProtocol, scenario)
       run.toEnd()
       return run.kernel
@@ -42,16 +42,16 @@ describe('the generated clusters meet the conditions of the laws', () => {
     expect(finite.length).toBeGreaterThanOrEqual(6)
   })
 
-  test('most repaired clusters end without a crashed node or a partition', () => {
-    const whole = finishedRuns(repairedClusters).filter(
+  test('most repaired clusters end without a crashed node or a partition', async () => {
+    const whole = (await finishedRuns(repairedClusters)).filter(
       (world) =>
         world.networkPartition === undefined && world.addresses.every((address) => world.status(address) !== 'crashed'),
     )
     expect(whole.length).toBeGreaterThanOrEqual(6)
   })
 
-  test('some faulty clusters end with a claim about a task', () => {
-    const claims = finishedRuns(faultyClusters).flatMap((world) =>
+  test('some faulty clusters end with a claim about a task', async () => {
+    const claims = (await finishedRuns(faultyClusters)).flatMap((world) =>
       diagnoseStuckMesosTasks(world).flatMap(({ claim }) => claim ?? []),
     )
     expect(claims.length).toBeGreaterThanOrEqual(2)

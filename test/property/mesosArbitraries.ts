@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'
 import { narratedMesosProtocol } from '../../src/narration/mesos/protocol.ts'
 import type { MesosConfig } from '../../src/protocols/mesos/scenario/config.ts'

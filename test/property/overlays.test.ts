@@ -6,8 +6,8 @@ import { overlayLaws } from './overlays.ts'
 // There is no timeout, so a slow machine tries the same inputs.
 describe('laws that hold for every overlay', { timeout: 0 }, () => {
   for (const law of overlayLaws) {
-    test(law.title, () => {
-      const failure = law.check(law.runs)
+    test(law.title, async () => {
+      const failure = await law.check(law.runs)
       expect(failure && describeFailure(failure)).toBeUndefined()
     })
   }

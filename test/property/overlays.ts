@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { outcomeOfVerdict } from '../../src/engine/checker/property.ts'
 import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import type { Step } from '../../src/engine/record/step.ts'
@@ -89,11 +89,11 @@ describe('every question has exactly one correct answer', { timeout: 0 }, () => 
     ['pointer', 'chord-join-50'],
     ['stale', 'quorum-stale-read'],
     ['offered', 'mesos-two-frameworks'],
-  ])('in a built-in run with a question of kind %s', { tags: ['slow'] }, (kind, name) => {
-    checkQuestions(kind, fc.constant(publicScenario(name)), 1)
+  ])('in a built-in run with a question of kind %s', { tags: ['slow'] }, async (kind, name) => {
+    await checkQuestions(kind, fc.constant(publicScenario(name)), 1)
   })
 
-  function checkQuestions(kind, scenarios, numRuns) {
+  async function checkQuestions(kind, scenarios, numRuns) {
     const kinds = new Set<string>()
     const holds = (scenario: Scenario) => {
       const { trace, all } = quizOf(scenario)
@@ -104,7 +104,7 @@ describe('every question has exactly one correct answer', { timeout: 0 }, () => 
         expect(limitQuizChoices(question.choices, 3, question.step)).toContain(question.right)
       }
     }
-    fc.assert(fc.property(scenarios, holds), { numRuns, seed: 18 })
+    await fc.assert(fc.property(scenarios, holds), { numRuns, seed: 18 })
     expect(kinds).toContain(kind)
   }
 })

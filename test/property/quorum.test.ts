@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { quorumResult } from '../unit/protocols/quorum/support.ts'
 import { describeFailure } from './laws.ts'
@@ -18,8 +18,8 @@ import {
 // There is no timeout, so a slow machine tries the same inputs.
 describe('laws that hold for every quorum system', { timeout: 0 }, () => {
   for (const law of quorumLaws) {
-    test(law.title, () => {
-      const failure = law.check(law.runs)
+    test(law.title, async () => {
+      const failure = await law.check(law.runs)
       expect(failure && describeFailure(failure)).toBeUndefined()
     })
   }
@@ -43,8 +43,8 @@ describe('the generated scenarios reach the checks of their laws', () => {
       quorumScenarios,
       (run, { config, until_ms }) => config.scheme !== 'leader' && until_ms === undefined && run.operations.length > 0,
     ],
-  ])('%s', (_, inputs, reachesCheck) => {
-    const scenarios = fc.sample(inputs, { numRuns: 10, seed: 1 })
+  ])('%s', async (_, inputs, reachesCheck) => {
+    const scenarios = await fc.sample(inputs, { numRuns: 10, seed: 1 })
     const reached = scenarios.filter((scenario) => reachesCheck(quorumResult(scenario), scenario))
     expect(reached.length).toBeGreaterThanOrEqual(3)
   })

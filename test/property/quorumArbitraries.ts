@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { KeyedRegisterOperation } from '../../src/engine/linearizability/checkLinearizability.ts'
 import { pseudocodeMutationsOf } from '../../src/engine/scenario/codeMutations.ts'
 import type { Scenario, ScenarioAction } from '../../src/engine/scenario/scenario.ts'

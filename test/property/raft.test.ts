@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../src/engine/kernel/random.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
@@ -83,16 +83,16 @@ for (const [numRuns, minEvents, minAnswered, tags] of [
 ])
   test(`Raft, figure 3: all five properties hold through ${String(minEvents)} random events, the history is linearizable, and the cluster recovers`, {
     tags,
-  }, () => {
+  }, async () => {
     let [events, answered] = [0, 0]
-    const law: fc.IProperty<[number, unknown]> = fc.property(fc.nat(), configs, (seed, config) => {
+    const law: fc.Property<[number, unknown]> = fc.property(fc.nat(), configs, (seed, config) => {
       const { broken, kernel } = runAndCheck(chaosScenario(seed, config))
       expect(broken).toBeUndefined()
       expect(kernel.operations.at(-1).result.status).toBe('ok')
       events += kernel.steps
       answered += kernel.operations.filter(({ result }) => result?.status === 'ok').length
     })
-    fc.assert(law, { numRuns: Number(numRuns), endOnFailure: true })
+    await fc.assert(law, { numRuns: Number(numRuns), endOnFailure: true })
     expect(events).toBeGreaterThan(minEvents)
     expect(answered).toBeGreaterThan(minAnswered)
   })
@@ -103,7 +103,7 @@ test.each(['vote.once', 'vote.complete'])('the same random faults break Raft wit
   ).toBe(true)
 })
 
-test('a recorded run with random faults has the same result as an unrecorded run', () => {
+test('a recorded run with random faults has the same result as an unrecorded run', async () => {
   const law = fc.property(fc.nat(), configs, (seed, config) => {
     const scenario = chaosScenario(seed, config, [], 30)
     const recording = recorded(narratedRaftProtocol, scenario)
@@ -111,5 +111,5 @@ test('a recorded run with random faults has the same result as an unrecorded run
       narratedRaftProtocol.result(runAndCheck(scenario).kernel),
     )
   })
-  fc.assert(law, { numRuns: 4, endOnFailure: true })
+  await fc.assert(law, { numRuns: 4, endOnFailure: true })
 })

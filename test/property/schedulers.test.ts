@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { outcomeOfVerdict, type PropertyVerdict } from '../../src/engine/checker/property.ts'
 import type { World } from '../../src/engine/kernel/world.ts'

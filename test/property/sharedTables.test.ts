@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findChangedRecordKeys } from '../../src/engine/record/changedRecordKeys.ts'
 import { produceNextState, unwrapDraftForReading } from '../../src/engine/record/draft.ts'
@@ -22,8 +22,8 @@ function perform(table, { key, verb }): void {
   else if (key in table) table[key].count++
 }
 
-test('each version of a shared table equals a plain record with the same edits', { tags: ['slow'] }, () => {
-  fc.assert(
+test('each version of a shared table equals a plain record with the same edits', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(30, 40, 250), fc.array(step, { maxLength: 10, size: 'max' }), (size, steps) => {
       const versions = [{ shared: tableOf(size), plain: tableOf(size) }]
       for (const { age, edits } of steps) {

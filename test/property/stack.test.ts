@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { propertyOutcomesByName } from '../../src/engine/run/resultSnapshot.ts'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
@@ -44,7 +44,7 @@ function expectCorrectAndRecovered(scenario) {
 const runs = (few) => ({ numRuns: process.env.FUZZ_SEED ? 10 * few : few, endOnFailure: true })
 const steps = () => fc.noBias(fc.nat(whole.steps))
 
-function expectSurvivesAnyCrash(count: number) {
+async function expectSurvivesAnyCrash(count: number) {
   const law = fc.property(fc.integer({ min: 1, max: 6 }), steps(), (machine, at_step) => {
     const dead = expectCorrectAndRecovered({
       ...faultFreeScenario,
@@ -52,7 +52,7 @@ function expectSurvivesAnyCrash(count: number) {
     })
     expect(dead).toEqual([`w${machine}`])
   })
-  fc.assert(law, runs(count))
+  await fc.assert(law, runs(count))
 }
 
 describe('if any one machine crashes at any step, the count is correct and every layer recovers', () => {
@@ -62,7 +62,7 @@ describe('if any one machine crashes at any step, the count is correct and every
 
 test('a crash is also survived with 4 to 8 machines and varying delays, whether or not the machine recovers', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   const law = fc.property(
     fc.integer({ min: 4, max: 8 }),
     fc.nat(),
@@ -81,7 +81,7 @@ test('a crash is also survived with 4 to 8 machines and varying delays, whether 
       expectCorrectAndRecovered(read(document))
     },
   )
-  fc.assert(law, runs(20))
+  await fc.assert(law, runs(20))
 })
 
 describe('each layer gives the same result as when it runs alone', () => {

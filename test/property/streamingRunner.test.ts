@@ -1,6 +1,6 @@
 /** @module-tag slow */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeEach, expect, test } from 'vitest'
 import { runStreamingJob } from '../../src/cli/streaming/runStreamingJob.ts'
 import { inputSplitRanges } from '../../src/engine/input/inputSplits.ts'
@@ -91,7 +91,7 @@ test('a streaming job equals a direct computation, whatever the size of its buff
     mergeFactor: fc.integer({ min: 2, max: 5 }),
   })
   const texts = fc.array(textOf(PIECES, 500), { minLength: 1, maxLength: 2 })
-  const property = fc.asyncProperty(jobs(fc.integer({ min: 0, max: 3 })), texts, resources, expectDirectResult)
+  const property = fc.property(jobs(fc.integer({ min: 0, max: 3 })), texts, resources, expectDirectResult)
   await fc.assert(property, { seed: 35, numRuns: 80, endOnFailure: true })
 })
 
@@ -99,7 +99,7 @@ test('lines and groups that are larger than the read buffers stay intact', { tag
   const pieces = [...PIECES, 'x'.repeat(70_000), `key\t${'v'.repeat(500)}\r\n`.repeat(200)]
   const texts = fc.array(textOf(pieces, 60), { minLength: 1, maxLength: 2 })
   const resources = fc.constant({ sortBufferBytes: 150_000, sortBufferLines: 1000, mergeFactor: 2 })
-  const property = fc.asyncProperty(jobs(fc.integer({ min: 0, max: 2 })), texts, resources, expectDirectResult)
+  const property = fc.property(jobs(fc.integer({ min: 0, max: 2 })), texts, resources, expectDirectResult)
   await fc.assert(property, { seed: 35, numRuns: 12, endOnFailure: true })
 })
 

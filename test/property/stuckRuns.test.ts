@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ScenarioRun } from '../../src/engine/run/run.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'
@@ -99,9 +99,9 @@ const scenariosWithFaults = (lab) =>
 describe.each(Object.keys(LABS))('%s: with any crash, lost message or partition', { timeout: 0 }, (lab) => {
   const { isUndone } = LABS[lab]
 
-  test('a run with unfinished work reports it, and the remedies finish the work', () => {
+  test('a run with unfinished work reports it, and the remedies finish the work', async () => {
     let unfinishedRuns = 0
-    fc.assert(
+    await fc.assert(
       fc.property(scenariosWithFaults(lab), (scenario) => {
         const protocol = getLoadedProtocol(lab)
         const result = simulate(protocol, scenario)

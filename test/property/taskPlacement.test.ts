@@ -1,6 +1,6 @@
 /** @module-tag slow */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { buildMachinesScene, formatReasonForPlacedTask } from '../../src/labs/mapreduce/machines/machinesScene.ts'
@@ -99,7 +99,7 @@ function checkReason(placement, { task, attempt, worker, locality, backup, maste
 
 test('every stated reason for a placement agrees with the facts of the scheduler, also after crashes', {
   timeout: 0,
-}, () => {
+}, async () => {
   const seen = new Set()
   const check = (scenario) => {
     const recording = recorded(narratedMapReduceProtocol, scenario)
@@ -121,7 +121,7 @@ test('every stated reason for a placement agrees with the facts of the scheduler
           expect(formatReasonForPlacedTask(task)).toMatch(/\bhad\b/)
       }
   }
-  fc.assert(fc.property(fc.oneof(survivableJobs, jobsWithUserActions), check), {
+  await fc.assert(fc.property(fc.oneof(survivableJobs, jobsWithUserActions), check), {
     numRuns: 200,
     examples: [[jobWithRepair]],
   })

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../src/engine/record/recorder.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'

@@ -1,5 +1,5 @@
 // Built-in lessons with a user's changes, explained as the page explains a branch or an edit.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { remapUserActionsByEventName } from '../../src/engine/run/realignActions.ts'
 import { simulate } from '../../src/engine/run/simulation.ts'

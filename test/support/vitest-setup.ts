@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { vi } from 'vitest'
 
 // A fixed seed gives the same cases in every run, so a failure reproduces on every machine. Set FUZZ_SEED to try other

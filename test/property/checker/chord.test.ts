@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { chordScenario } from '../../support/scenarios.ts'
@@ -37,7 +37,7 @@ describe('the reduced search of Chord', { tags: ['slow'] }, () => {
     expect(reduced).toEqual(plain)
   })
 
-  test('gives the verdicts of the plain search in random scenarios', () => {
+  test('gives the verdicts of the plain search in random scenarios', async () => {
     const outcomes = new Set()
     const actionLists = fc
       .subarray([JOIN, STABILIZE, { do: 'stabilize', node: 1 }, CRASH])
@@ -51,7 +51,7 @@ describe('the reduced search of Chord', { tags: ['slow'] }, () => {
       .filter(({ variant, successors }) => variant !== 'corrected' || successors > 1)
     const variants = fc.constantFrom({}, { without: ['stabilize.notify'] })
     const properties = fc.constantFrom(...narratedChordProtocol.suite.properties.map(({ name }) => name))
-    fc.assert(
+    await fc.assert(
       fc.property(
         actionLists,
         configs,

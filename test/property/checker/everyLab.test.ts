@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { RandomStream } from '../../../src/engine/kernel/random.ts'
 import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
@@ -30,7 +30,7 @@ const GENERATORS = {
 }
 
 /** A lab without a generator uses its built-in scenarios. Raft's optional elections would add too many states. */
-function scenariosOf(lab) {
+async function scenariosOf(lab) {
   if (lab in GENERATORS) return fc.sample(GENERATORS[lab], { seed: 36, numRuns: 20 })
   const builtIn = publicScenarioNames.filter((name) => name.startsWith(lab) && name !== 'tiers-hundred')
   if (lab === 'spark') return [...builtIn.map(publicScenario), sparkScenarioWithWrongResult()]
@@ -74,19 +74,23 @@ function randomQuestion(scenarios, random, disablesLine) {
   return { protocol, scenario, options: { step, property, bounds: { ...any(FAULTS), states: MAX_STATES } } }
 }
 
-test.each(Object.keys(scenarioFormats))('%s: the reduced and the plain search agree', { tags: ['slow'] }, (lab) => {
-  const scenarios = scenariosOf(lab)
-  const verdicts = new Set()
-  const expected = LABS_WITHOUT_VIOLATION.includes(lab) ? ['holds'] : ['holds', 'violated']
-  for (let seed = 0; seed < (verdicts.size < expected.length ? MAX_CASES : MIN_CASES); seed++) {
-    const { protocol, scenario, options } = randomQuestion(
-      scenarios,
-      new RandomStream(seed, 'workload'),
-      seed % 2 === 1,
-    )
-    const { outcome, states } = compareSearches(protocol, scenario, options).plain
-    // A verdict in the initial state says nothing about the reduction.
-    if (outcome !== 'bounded' && states > 1) verdicts.add(outcome)
-  }
-  expect([...verdicts]).toEqual(expect.arrayContaining(expected))
-})
+test.each(Object.keys(scenarioFormats))(
+  '%s: the reduced and the plain search agree',
+  { tags: ['slow'] },
+  async (lab) => {
+    const scenarios = await scenariosOf(lab)
+    const verdicts = new Set()
+    const expected = LABS_WITHOUT_VIOLATION.includes(lab) ? ['holds'] : ['holds', 'violated']
+    for (let seed = 0; seed < (verdicts.size < expected.length ? MAX_CASES : MIN_CASES); seed++) {
+      const { protocol, scenario, options } = randomQuestion(
+        scenarios,
+        new RandomStream(seed, 'workload'),
+        seed % 2 === 1,
+      )
+      const { outcome, states } = compareSearches(protocol, scenario, options).plain
+      // A verdict in the initial state says nothing about the reduction.
+      if (outcome !== 'bounded' && states > 1) verdicts.add(outcome)
+    }
+    expect([...verdicts]).toEqual(expect.arrayContaining(expected))
+  },
+)

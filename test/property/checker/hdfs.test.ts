@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { propertySuiteOf } from '../../../src/engine/run/protocol.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
@@ -61,10 +61,10 @@ describe('the reduced search of HDFS', { tags: ['slow'] }, () => {
     expect(reduced).toEqual(plain)
   })
 
-  test('gives the verdicts of the plain search in random scenarios', () => {
+  test('gives the verdicts of the plain search in random scenarios', async () => {
     const outcomes = new Set()
     const bounds = fc.constantFrom({}, {}, { crashes: 1 }, { losses: 1 }, { timeouts: 1 })
-    fc.assert(
+    await fc.assert(
       fc.property(actionLists, variants, bounds, (actions, variant, faults) => {
         for (const { name } of narratedMapReduceProtocol.suite.properties) {
           const options = { property: name, bounds: { ...faults, states: 1500 } }

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { World } from '../../../src/engine/kernel/world.ts'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
@@ -58,9 +58,9 @@ function describeTerminalState(world: World<MesosNodeState>): string {
   return JSON.stringify(nodes)
 }
 
-test('Mesos: the reduced search agrees with the plain search on small clusters', SLOW, () => {
+test('Mesos: the reduced search agrees with the plain search on small clusters', SLOW, async () => {
   const outcomes = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(caseArbitrary, ({ agents, frameworks, actions, mutation, property, rounds, step }) => {
       const scenario = mesosScenario({ agents, frameworks }, actions, mutation)
       const options = { property, step, bounds: { rounds, states: 3000 }, describeTerminalState }

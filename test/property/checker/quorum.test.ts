@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { narratedQuorumProtocol } from '../../../src/narration/quorum/protocol.ts'
 import { type Document, read } from '../../support/scenarios.ts'
@@ -80,9 +80,9 @@ const searches = fc.integer({ min: 2, max: 3 }).chain((n) =>
 )
 
 describe('the reduced search of the quorum lab', () => {
-  it('gives the verdict of the plain search on random scenarios', { tags: ['slow'] }, () => {
+  it('gives the verdict of the plain search on random scenarios', { tags: ['slow'] }, async () => {
     const outcomes = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(searches, ({ n, config, operations, faults, code, bounds, property, step }) => {
         const scenario = scenarioOf(n, config, [...operations, ...faults], code)
         const options = { step, bounds: { ...bounds, states: 2500 }, ...(property && { property }) }
@@ -93,7 +93,7 @@ describe('the reduced search of the quorum lab', () => {
     expect([...outcomes]).toEqual(expect.arrayContaining(['holds', 'violated']))
   })
 
-  it('gives the verdict of the plain search when each get or put is checked alone', { tags: ['slow'] }, () => {
+  it('gives the verdict of the plain search when each get or put is checked alone', { tags: ['slow'] }, async () => {
     const level = rarely(['ONE', 'ALL'], undefined)
     const puts = fc.record({ client: rarely(['carol'], 'alice'), w: level })
     const gets = fc.record({ client: rarely(['alice'], 'bob'), r: level, from: rarely([['N1'], ['N2']], undefined) })
@@ -114,7 +114,7 @@ describe('the reduced search of the quorum lab', () => {
       step: rarely([1, 2, 3, 5], 0),
     })
     const outcomes = new Set<string>()
-    fc.assert(
+    await fc.assert(
       fc.property(cases, ({ config, writes, reads, faults, code, property, step }) => {
         const operations = [0, 1].flatMap((i) => [
           ...(writes[i] ? [put('alice', `${i}`, withoutGaps(i === 0 ? { w: writes[i].w } : writes[i]))] : []),

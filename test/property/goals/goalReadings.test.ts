@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { evaluateAttempt } from '../../../src/assignments/gradeTask.ts'
 import { createTaskAttempt } from '../../../src/assignments/taskAttempt.ts'

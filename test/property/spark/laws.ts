@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import type { Scenario } from '../../../src/engine/scenario/scenario.ts'
 import { loadProtocol } from '../../../src/narration/registry.ts'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { evaluateDirectly } from './directEvaluation.ts'
 
 /** Joins multiply records and unions add up partitions, so both need a limit. */

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { loadNarratedSparkProtocol } from '../../../src/narration/spark/protocol.ts'
 import { recorded } from '../../support/scenarios.ts'
@@ -13,8 +13,8 @@ const QUICK_RUNS = 2
 /** The laws about results and recomputation. */
 const QUICK_LAWS = sparkLaws.slice(0, 3)
 
-function expectHolds(law: Law, runs: number): void {
-  const failure = law.check(runs)
+async function expectHolds(law: Law, runs: number): Promise<void> {
+  const failure = await law.check(runs)
   expect(failure && describeFailure(failure)).toBeUndefined()
 }
 
@@ -22,8 +22,8 @@ for (const law of QUICK_LAWS) test(`${law.title} (a few inputs)`, () => expectHo
 // There is no timeout, so a slow machine tries the same inputs.
 for (const law of sparkLaws) test(law.title, { timeout: 0 }, () => expectHolds(law, law.runs))
 
-test('the random runs use every operation, and their crashes destroy needed data', () => {
-  const scenarios = fc.sample(sparkRunsWithCrashes, { numRuns: 100, seed: 1 })
+test('the random runs use every operation, and their crashes destroy needed data', async () => {
+  const scenarios = await fc.sample(sparkRunsWithCrashes, { numRuns: 100, seed: 1 })
   const programs = scenarios.map(({ config }) => config.program).join('\n')
   const operations =
     `textFile parallelize map flatMap filter mapValues keys values union distinct groupByKey reduceByKey

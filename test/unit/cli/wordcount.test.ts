@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, inject, test } from 'vitest'
 import { countInputSplits } from '../../../src/engine/input/inputSplits.ts'
 import {
@@ -125,26 +125,19 @@ describe('wordcount FILE (docs/command-line.md)', { timeout: 0 }, () => {
     )
     const [sizes, reducers] = [fc.integer({ min: 3, max: 500 }), fc.integer({ min: 1, max: 5 })]
     await fc.assert(
-      fc.asyncProperty(
-        texts,
-        sizes,
-        sizes,
-        reducers,
-        fc.nat(20),
-        async (data, pieceBytes, splitBytes, reducers, top) => {
-          const splits = countInputSplits(data.length, splitBytes)
-          const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
-          const source = { size: data.length, isText: true, read }
-          const here = createSameThreadWordCounter({ splitBytes, splits, words })
-          const table = (await countWordsInChunks(source, [here], undefined, pieceBytes)) as WordCountTable
-          expect({
-            bytes: data.length,
-            splits,
-            top: table.top(top),
-            counters: table.counters(splits, reducers),
-          }).toEqual(countWords(data, { ...shape, map, reducers }, splitBytes, top))
-        },
-      ),
+      fc.property(texts, sizes, sizes, reducers, fc.nat(20), async (data, pieceBytes, splitBytes, reducers, top) => {
+        const splits = countInputSplits(data.length, splitBytes)
+        const read = (target: Uint8Array, offset: number) => target.set(data.subarray(offset, offset + target.length))
+        const source = { size: data.length, isText: true, read }
+        const here = createSameThreadWordCounter({ splitBytes, splits, words })
+        const table = (await countWordsInChunks(source, [here], undefined, pieceBytes)) as WordCountTable
+        expect({
+          bytes: data.length,
+          splits,
+          top: table.top(top),
+          counters: table.counters(splits, reducers),
+        }).toEqual(countWords(data, { ...shape, map, reducers }, splitBytes, top))
+      }),
       { numRuns },
     )
   }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { escapeDataFile, unescapeDataFile } from '../../../src/engine/input/dataFile.ts'
 import { decodeText, findStartOfUtf8Lines } from '../../../src/loading/decodeText.ts'
@@ -35,10 +35,10 @@ test('CR line endings become LF', () => {
   expect(decodeText(Buffer.from('a\rb\r'))).toBe('a\nb\n')
 })
 
-test('a data file keeps its bytes in a JSON file, and stays readable if it is UTF-8', () => {
+test('a data file keeps its bytes in a JSON file, and stays readable if it is UTF-8', async () => {
   const restore = (bytes) => unescapeDataFile(JSON.parse(String(Buffer.from(JSON.stringify(escapeDataFile(bytes))))))
   const keepsBytes = fc.property(fc.uint8Array(), (bytes) => restore(bytes) === Buffer.from(bytes).toString('latin1'))
-  fc.assert(keepsBytes, { seed: 1, examples: [[Buffer.from('\uFEFF👍\r')]] })
+  await fc.assert(keepsBytes, { seed: 1, examples: [[Buffer.from('\uFEFF👍\r')]] })
   expect(escapeDataFile(Buffer.from(TEXT))).toBe(TEXT)
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { areEqualAsJson, diffLargeValues } from '../../../src/engine/record/difference.ts'
 
@@ -35,10 +35,10 @@ function patched(list, { before, after }) {
   return Array.from({ length }, (_, i) => (i in after ? after[i] : kept.shift()))
 }
 
-test('applying the diff to the first list gives the second list', () => {
+test('applying the diff to the first list gives the second list', async () => {
   const entries = fc.array(fc.nat(3), { maxLength: 6 })
   const lists = fc.tuple(entries, entries, fc.nat(600))
-  fc.assert(
+  await fc.assert(
     fc.property(lists, ([removed, added, at]) => {
       const before = many.toSpliced(at, 0, ...removed)
       const after = many.toSpliced(at, 0, ...added)
@@ -48,8 +48,8 @@ test('applying the diff to the first list gives the second list', () => {
   )
 })
 
-test('two values are the same data exactly if their JSON is equal', () => {
-  fc.assert(
+test('two values are the same data exactly if their JSON is equal', async () => {
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 2 }), fc.jsonValue({ maxDepth: 2 }), (a, b) => {
       expect(areEqualAsJson(a, structuredClone(a))).toBe(true)
       expect(areEqualAsJson(a, b)).toBe(JSON.stringify(a) === JSON.stringify(b))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { EventKind, EventQueue } from '../../../src/engine/kernel/eventQueue.ts'
 
@@ -120,13 +120,13 @@ describe('the event queue', () => {
     expect(events).toEqual(sorted)
   })
 
-  test('behaves like a sorted list for any sequence of pushes, pops and cancellations', () => {
+  test('behaves like a sorted list for any sequence of pushes, pops and cancellations', async () => {
     const operation = fc.oneof(
       { weight: 5, arbitrary: fc.record({ do: fc.constant('push' as const), dueAt: fc.nat({ max: 20 }) }) },
       { weight: 3, arbitrary: fc.record({ do: fc.constant('pop' as const) }) },
       { weight: 2, arbitrary: fc.record({ do: fc.constant('cancel' as const), which: fc.nat() }) },
     )
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 300 }), (operations) => {
         const queue = new EventQueue()
         const handles: { handle: number; seq: number }[] = []

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizability } from '../../../src/engine/linearizability/checkLinearizability.ts'
 import { linearizationPoints } from '../../../src/engine/linearizability/linearizationPoints.ts'
@@ -32,11 +32,11 @@ describe('linearization points', () => {
     expect(linearizationPoints([span(2, 5), span(1, null), span(0, null)])).toEqual([3.5, 3.5, 3.5])
   })
 
-  test('for any feasible order, the points are within their intervals and in order', () => {
+  test('for any feasible order, the points are within their intervals and in order', async () => {
     const before = fc.nat({ max: 5 })
     const after = fc.option(fc.nat({ max: 5 }), { nil: null, freq: 2 })
     const one = fc.record({ pause: fc.nat({ max: 3 }), before, after })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(one, { maxLength: 8 }), (drawn) => {
         let instant = 0
         const order = drawn.map((each) => {
@@ -48,9 +48,9 @@ describe('linearization points', () => {
     )
   })
 
-  test('for any linearizable history, the points are within their intervals and in witness order', () => {
+  test('for any linearizable history, the points are within their intervals and in witness order', async () => {
     let linearizable = 0
-    fc.assert(
+    await fc.assert(
       fc.property(histories, (history) => {
         const { verdict, witness } = checkLinearizability(history)
         if (verdict !== true) return
@@ -76,9 +76,9 @@ describe('the smallest violation', () => {
     expect(checkLinearizability(history(10, 20)).verdict).toBe(true)
   })
 
-  test('is still a violation, and stops being one if any get is removed', { tags: ['slow'] }, () => {
+  test('is still a violation, and stops being one if any get is removed', { tags: ['slow'] }, async () => {
     let violations = 0
-    fc.assert(
+    await fc.assert(
       fc.property(histories, (history) => {
         const search = new LinearizationSearch(history, 50_000)
         if (search.run() !== false) return

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { EmpiricalDistribution } from '../../../src/experiments/EmpiricalDistribution.ts'
 import { integrateToInfinity } from '../../../src/experiments/integrate.ts'
@@ -16,7 +16,7 @@ test("a sample's percentiles and cumulative shares match those of the sorted val
   )
   const share = fc.double({ min: 0.001, max: 1, noNaN: true })
   await fc.assert(
-    fc.asyncProperty(fc.array(value, { minLength: 1 }), share, async (values, part) => {
+    fc.property(fc.array(value, { minLength: 1 }), share, async (values, part) => {
       // Convert −0 to 0, because `toBe` distinguishes them.
       const sorted = values.map((value) => value + 0).sort((a, b) => a - b)
       const sample = await EmpiricalDistribution.of(Float64Array.from(values), ignoreProgress)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { createModelCheckQuery } from '../../../src/engine/checker/createQuery.ts'
 import { runModelCheck } from '../../../src/engine/checker/runModelCheck.ts'
@@ -148,7 +148,7 @@ test.each(PAIRS)(
   },
 )
 
-test('the correct variants satisfy every property, for any size and any seed', { tags: ['slow'] }, () => {
+test('the correct variants satisfy every property, for any size and any seed', { tags: ['slow'] }, async () => {
   const invariant = fc.property(
     fc.constantFrom(...PAIRS),
     fc.nat(6),
@@ -163,7 +163,7 @@ test('the correct variants satisfy every property, for any size and any seed', {
       expect(new Set(Object.values(properties))).toEqual(new Set(['holds']))
     },
   )
-  fc.assert(invariant, { seed: 17, numRuns: 60 })
+  await fc.assert(invariant, { seed: 17, numRuns: 60 })
 })
 
 test('a run terminates, whichever line is disabled', { tags: ['slow'] }, () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   alignRunsOnSharedTimeline,
@@ -37,8 +37,8 @@ function numbered(gaps: readonly (readonly number[])[]): StepsGroupedByAction {
 const positions = (length: number) => Array.from({ length: length + 1 }, (_, position) => position)
 
 describe('a shared timeline for several runs of one script', () => {
-  test('each run visits each of its stops once, in order', () => {
-    fc.assert(
+  test('each run visits each of its stops once, in order', async () => {
+    await fc.assert(
       fc.property(runs, (found) => {
         const aligned = alignRunsOnSharedTimeline(found)
         found.forEach((parts, run) => {
@@ -50,8 +50,8 @@ describe('a shared timeline for several runs of one script', () => {
     )
   })
 
-  test('at every position, at least one run takes a step', () => {
-    fc.assert(
+  test('at every position, at least one run takes a step', async () => {
+    await fc.assert(
       fc.property(runs, (found) => {
         const aligned = alignRunsOnSharedTimeline(found)
         for (const position of positions(aligned.length).slice(1)) {
@@ -62,8 +62,8 @@ describe('a shared timeline for several runs of one script', () => {
     )
   })
 
-  test('at the start of an action, every run has finished the earlier actions and has not begun this action', () => {
-    fc.assert(
+  test('at the start of an action, every run has finished the earlier actions and has not begun this action', async () => {
+    await fc.assert(
       fc.property(runs, (found) => {
         const aligned = alignRunsOnSharedTimeline(found)
         aligned.starts.forEach((start, part) => {
@@ -75,8 +75,8 @@ describe('a shared timeline for several runs of one script', () => {
     )
   })
 
-  test('a run waits exactly when it has no steps left in the current action', () => {
-    fc.assert(
+  test('a run waits exactly when it has no steps left in the current action', async () => {
+    await fc.assert(
       fc.property(runs, (found) => {
         const aligned = alignRunsOnSharedTimeline(found)
         for (const position of positions(aligned.length).slice(1)) {
@@ -89,8 +89,8 @@ describe('a shared timeline for several runs of one script', () => {
     )
   })
 
-  test('the position of a step is the first position that shows the step', () => {
-    fc.assert(
+  test('the position of a step is the first position that shows the step', async () => {
+    await fc.assert(
       fc.property(runs, (found) => {
         const aligned = alignRunsOnSharedTimeline(found)
         found.forEach((parts, run) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { clipCurve, isPointInBounds, viewportBounds } from '../../../src/scene/graphics/camera.ts'
 import { pointOnCurve } from '../../../src/scene/graphics/geometry.ts'
@@ -27,8 +27,8 @@ describe('clipping a curve to the screen', () => {
     expect(part?.to.x).toBeCloseTo(400)
   })
 
-  test('the clipped curve contains every visible point, and its ends are on screen', { tags: ['slow'] }, () => {
-    fc.assert(
+  test('the clipped curve contains every visible point, and its ends are on screen', { tags: ['slow'] }, async () => {
+    await fc.assert(
       fc.property(curve, (whole) => {
         const part = clipCurve(whole, box)
         // A curve that only touches the edge need not be drawn.

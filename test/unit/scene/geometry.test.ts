@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type BezierCurve,
@@ -17,8 +17,8 @@ const curve: fc.Arbitrary<BezierCurve> = fc.oneof(
 const share = fc.double({ min: 0, max: 1, noNaN: true })
 
 describe('quadratic and cubic curves', () => {
-  test('a curve starts and ends at its endpoints', () => {
-    fc.assert(
+  test('a curve starts and ends at its endpoints', async () => {
+    await fc.assert(
       fc.property(curve, (item) => {
         expect(distance(pointOnCurve(item, 0), item.from)).toBeLessThan(1e-6)
         expect(distance(pointOnCurve(item, 1), item.to)).toBeLessThan(1e-6)
@@ -26,8 +26,8 @@ describe('quadratic and cubic curves', () => {
     )
   })
 
-  test('a section of a curve follows the original curve', () => {
-    fc.assert(
+  test('a section of a curve follows the original curve', async () => {
+    await fc.assert(
       fc.property(curve, share, share, share, (one, a, b, t) => {
         const [start, end] = [Math.min(a, b), Math.max(a, b)]
         const part = curveSection(one, start, end)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   layOutOperationIntervals,
@@ -30,8 +30,8 @@ const intervals = fc.uniqueArray(fc.integer({ min: 1, max: 400 }), { minLength: 
 )
 
 describe('the layout of intervals', () => {
-  test('endpoints are in step order, and labels are neither clipped nor overlapping', () => {
-    fc.assert(
+  test('endpoints are in step order, and labels are neither clipped nor overlapping', async () => {
+    await fc.assert(
       fc.property(intervals, (all) => {
         const { marks, width } = layOutOperationIntervals(all, ['a', 'b', 'c'], SIZE)
         const ends = all.flatMap(({ id, from, to }) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type MilestoneLabelConstraints,
@@ -33,8 +33,8 @@ function labelsOf(milestones: readonly { step: number; label: string }[], width:
 }
 
 describe('the labels of milestones', () => {
-  test('never overlap', () => {
-    fc.assert(
+  test('never overlap', async () => {
+    await fc.assert(
       fc.property(randomMilestones, widths, (milestones, width) => {
         const labels = labelsOf(milestones, width)
         labels.slice(1).forEach((label, i) => {
@@ -44,8 +44,8 @@ describe('the labels of milestones', () => {
     )
   })
 
-  test('stay within the available space', () => {
-    fc.assert(
+  test('stay within the available space', async () => {
+    await fc.assert(
       fc.property(randomMilestones, widths, (milestones, width) => {
         for (const { left, right } of labelsOf(milestones, width)) {
           expect(left).toBeGreaterThanOrEqual(-8 - 1e-9)
@@ -55,8 +55,8 @@ describe('the labels of milestones', () => {
     )
   })
 
-  test('are placed under their dots', () => {
-    fc.assert(
+  test('are placed under their dots', async () => {
+    await fc.assert(
       fc.property(randomMilestones, widths, (milestones, width) => {
         for (const { left, right, x } of labelsOf(milestones, width)) {
           expect(left).toBeLessThanOrEqual(x)
@@ -93,8 +93,8 @@ describe('the labels of milestones', () => {
 })
 
 describe('the dots of milestones', () => {
-  test('keep a minimum distance unless both have labels', () => {
-    fc.assert(
+  test('keep a minimum distance unless both have labels', async () => {
+    await fc.assert(
       fc.property(randomMilestones, widths, (milestones, width) => {
         const dots = placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), labelSpace(width))
         dots.slice(1).forEach((dot, i) => {
@@ -121,8 +121,8 @@ test('a repeated milestone is numbered, even while the recording grows', () => {
   expect(labels().at(-1)).toBe('get sent (3)')
 })
 
-test('the current milestone always has its label, and no label overlaps another', () => {
-  fc.assert(
+test('the current milestone always has its label, and no label overlaps another', async () => {
+  await fc.assert(
     fc.property(randomMilestones, fc.integer({ min: 300, max: 1400 }), (milestones, width) => {
       const space = labelSpace(width)
       const placed = placeMilestones(milestones, createStepAxis({ first: 0, last: 100 }, width), space)

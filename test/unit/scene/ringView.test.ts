@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { layOutRingNodeLabel, selectNodesToLabelOnRing } from '../../../src/labs/dht/ring/ringLabels.ts'
 import { successorPointerPoints } from '../../../src/labs/dht/ring/ringPointers.ts'
@@ -38,8 +38,8 @@ describe('a zoomed ring', () => {
     expect(zoomRingLayout(layout, DEFAULT_CAMERA)).toBe(layout)
   })
 
-  test('zooming spreads the positions apart, but shapes keep their size', () => {
-    fc.assert(
+  test('zooming spreads the positions apart, but shapes keep their size', async () => {
+    await fc.assert(
       fc.property(camera, fc.integer({ min: 0, max: size - 1 }), (seen, id) => {
         const zoomed = zoomRingLayout(layout, seen)
         const [home, at] = [ringPointAtId(layout, id), ringPointAtId(zoomed, id)]
@@ -51,13 +51,13 @@ describe('a zoomed ring', () => {
     )
   })
 
-  test('resizing the stage keeps the same point in the center', () => {
+  test('resizing the stage keeps the same point in the center', async () => {
     const before = { layout, middle: { x: 400, y: 300 } }
     const after = {
       layout: { ...layout, centre: { x: 260, y: 410 }, radius: 130 },
       middle: { x: 200, y: 350 },
     }
-    fc.assert(
+    await fc.assert(
       fc.property(camera, (seen) => {
         const moved = adjustCameraToResizedRing(seen, before, after)
         expect(moved.k).toBe(seen.k)
@@ -80,9 +80,9 @@ describe('a zoomed ring', () => {
     expect(maxRingZoom(layout, 40)).toBe(8)
   })
 
-  test('the visible arcs contain exactly the identifiers that are on screen', { tags: ['slow'] }, () => {
+  test('the visible arcs contain exactly the identifiers that are on screen', { tags: ['slow'] }, async () => {
     const box = viewportBounds(stage, 40)
-    fc.assert(
+    await fc.assert(
       fc.property(camera, fc.array(fc.integer({ min: 0, max: size - 1 }), { minLength: 50 }), (seen, some) => {
         const zoomed = zoomRingLayout(layout, seen)
         const pieces = visibleRingArcs(zoomed, box)
@@ -94,11 +94,11 @@ describe('a zoomed ring', () => {
     )
   })
 
-  test('the nodes to draw are those on the visible arcs, plus one more at each end', () => {
+  test('the nodes to draw are those on the visible arcs, plus one more at each end', async () => {
     const piece = fc
       .record({ from: fc.nat({ max: size - 1 }), length: fc.nat({ max: size }) })
       .map(({ from, length }) => ({ from, to: from + length }))
-    fc.assert(
+    await fc.assert(
       fc.property(ids, piece, (sorted, { from, to }) => {
         const found = nodeIndicesOnArcs([{ from, to }], sorted, size)
         const isOn = (id: number) => (id >= from && id < to) || id + size < to
@@ -118,8 +118,8 @@ describe('a zoomed ring', () => {
 })
 
 describe('the node at a point', () => {
-  test('is the nearest node on the ring', () => {
-    fc.assert(
+  test('is the nearest node on the ring', async () => {
+    await fc.assert(
       fc.property(ids, camera, fc.nat({ max: size - 1 }), (sorted, seen, id) => {
         const zoomed = zoomRingLayout(layout, seen)
         const at = ringPointAtId(zoomed, id, 3)
@@ -142,8 +142,8 @@ describe('the node at a point', () => {
     expect(findNearestRingNode(layout, [], ringPointAtId(layout, 10), 14)).toBeUndefined()
   })
 
-  test('converting an identifier to a point and back gives the same identifier', () => {
-    fc.assert(
+  test('converting an identifier to a point and back gives the same identifier', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: size - 1 }), (id) => {
         const found = ringIdAtPoint(layout, ringPointAtId(layout, id))
         const away = Math.abs(found - id)
@@ -154,9 +154,9 @@ describe('the node at a point', () => {
 })
 
 describe('node labels', () => {
-  test('are thinned out so that none overlap, and the first is always shown', () => {
+  test('are thinned out so that none overlap, and the first is always shown', async () => {
     let pairs = 0
-    fc.assert(
+    await fc.assert(
       fc.property(ids, fc.double({ min: 1, max: 60, noNaN: true }), (sorted, k) => {
         const zoomed = zoomRingLayout(layout, { k, x: 0, y: 0 })
         const showsLabel = selectNodesToLabelOnRing(zoomed, sorted)
@@ -252,8 +252,8 @@ describe('the pointer of a node that is its own successor', () => {
   })
 })
 
-test('part of the ring stays visible at every pan and zoom', () => {
-  fc.assert(
+test('part of the ring stays visible at every pan and zoom', async () => {
+  await fc.assert(
     fc.property(
       fc.double({ min: 1, max: 200, noNaN: true }),
       fc.double({ min: 0, max: 1, noNaN: true }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   createStepAxis,
@@ -11,8 +11,8 @@ const trace = fc.integer({ min: 0, max: 200_000 })
 const walk = fc.tuple(trace, fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { minLength: 1, maxLength: 30 }))
 
 describe('the window of steps', () => {
-  test('always shows the cursor, lies within the trace and is never too long', () => {
-    fc.assert(
+  test('always shows the cursor, lies within the trace and is never too long', async () => {
+    await fc.assert(
       fc.property(walk, ([length, fractions]) => {
         let window = visibleStepRangeForCursor(undefined, 0, length)
         for (const fraction of fractions) {
@@ -28,8 +28,8 @@ describe('the window of steps', () => {
     )
   })
 
-  test('is reused if the cursor has not moved', () => {
-    fc.assert(
+  test('is reused if the cursor has not moved', async () => {
+    await fc.assert(
       fc.property(walk, ([length, fractions]) => {
         let window = visibleStepRangeForCursor(undefined, 0, length)
         for (const fraction of fractions) {
@@ -81,8 +81,8 @@ describe('the axis', () => {
   })
 })
 
-test('between() returns the same items as a filter', () => {
-  fc.assert(
+test('between() returns the same items as a filter', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 50 })), fc.nat(50), fc.nat(50), (keys, first, last) => {
       const items = keys.toSorted((a, b) => a - b)
       expect(sliceSortedListByKeyRange(items, first, last, (key) => key)).toEqual(

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { computeExactFreshnessAndLatency } from '../../../../src/experiments/quorum/exactWars.ts'
 import {
@@ -15,8 +15,8 @@ const sizes = fc
 
 test('a get is stale at most as often as the quorums fail to overlap, and less often as time passes', {
   tags: ['slow'],
-}, () => {
-  fc.assert(
+}, async () => {
+  await fc.assert(
     fc.property(sizes, rates, (quorum, legs) => {
       const { fresh, read, write } = computeExactFreshnessAndLatency(quorum, legs)
       const miss = probabilityOfDisjointQuorums(quorum.n, quorum.w, quorum.r)
@@ -48,8 +48,8 @@ test('WARS with N = 2 and instant reads depends only on the write leg', () => {
   ).toBeCloseTo(0.5, 4)
 })
 
-test('a round trip is symmetric in its two rates, and is numerically stable when they are nearly equal', () => {
-  fc.assert(
+test('a round trip is symmetric in its two rates, and is numerically stable when they are nearly equal', async () => {
+  await fc.assert(
     fc.property(rate, rate, fc.double({ min: 0, max: 100, noNaN: true }), (a, b, x) => {
       expect(exponentialRoundTripDistribution(a, b).longerThan(x)).toBeCloseTo(
         exponentialRoundTripDistribution(b, a).longerThan(x),
@@ -64,8 +64,8 @@ test('a round trip is symmetric in its two rates, and is numerically stable when
   )
 })
 
-test('the probability of at least k of n equals the binomial sum', () => {
-  fc.assert(
+test('the probability of at least k of n equals the binomial sum', async () => {
+  await fc.assert(
     fc.property(sizes, fc.double({ min: 0, max: 1, noNaN: true }), ({ n, w: k }, p) => {
       let sum = 0
       for (let i = k; i <= n; i++) sum += binomialCoefficient(n, i) * p ** i * (1 - p) ** (n - i)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
 import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
@@ -21,7 +21,7 @@ test.each([[[8, 32, 55, 56]], [[0, 1, 30, 63]]])('the adjacent nodes of %j keep 
   expect(ids.map((_, i) => ringNodeRadius(layoutOf(ids, 64), ids, i))).toEqual([18, 18, 18, 18])
 })
 
-test('a stretched ring keeps the order of identifiers, and a point leads back to its identifier', () => {
+test('a stretched ring keeps the order of identifiers, and a point leads back to its identifier', async () => {
   const nodes = fc.uniqueArray(fc.nat(127), { minLength: 2, maxLength: 16 })
   const property = fc.property(nodes, fc.nat(127), (ids, id) => {
     const layout = layoutOf(ids, 128)
@@ -29,7 +29,7 @@ test('a stretched ring keeps the order of identifiers, and a point leads back to
     expect(clockwiseAngle(layout, id, id)).toBeCloseTo(2 * Math.PI)
     expect(Math.round(ringIdAtPoint(layout, ringPointAtId(layout, id))) % 128).toBe(id)
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })
 
 test.each([

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { ParameterSweep } from '../../../../src/experiments/experiment.ts'
 import {
@@ -42,14 +42,14 @@ describe('the URL state of an experiment', () => {
     expect(formatExperimentUrlState(coinExperiment, COIN_VALUES)).toBe('coin/tosses=10&side=heads&fairCoin=true&seed=1')
   })
 
-  test('survives a round trip for any values', () => {
+  test('survives a round trip for any values', async () => {
     const values = fc.record({
       tosses: fc.integer({ min: 1, max: 1000 }),
       side: fc.constantFrom('heads', "it's tails"),
       fairCoin: fc.boolean(),
       seed: fc.integer({ min: 0, max: 100 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(values, (given) => {
         expect(parseExperimentUrlState(formatExperimentUrlState(other, given), all)).toEqual({
           experiment: other,
@@ -59,8 +59,8 @@ describe('the URL state of an experiment', () => {
     )
   })
 
-  function expectRunnableValues(numRuns: number) {
-    fc.assert(
+  async function expectRunnableValues(numRuns: number) {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (text) => {
         for (const rest of [text, `coin/${text}`, `coin/tosses=${text}`, `coin/${text}=1`]) {
           const { experiment, values } = parseExperimentUrlState(rest, all)

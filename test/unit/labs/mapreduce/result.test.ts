@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
 import { formatSpreadsheetCsv } from '../../../../src/engine/text/csv.ts'
@@ -52,7 +52,7 @@ describe('counting a text in pieces on several workers', () => {
     { tags: ['slow'] },
     async (mode) => {
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           texts,
           fc.integer({ min: 1, max: 5 }),
           fc.integer({ min: 3, max: 90 }),

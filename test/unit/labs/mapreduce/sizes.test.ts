@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { VERDICT_NOT_APPLICABLE } from '../../../../src/engine/checker/property.ts'
 import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
@@ -51,7 +51,7 @@ describe('the number of mappers', () => {
     }
   })
 
-  test('increasing or decreasing it picks the nearest number that gives every map task a line', () => {
+  test('increasing or decreasing it picks the nearest number that gives every map task a line', async () => {
     const hasLines = (texts: readonly string[], size: number) =>
       texts.every((text) => {
         const ranges = inputSplitRanges(text.length, size)
@@ -62,7 +62,7 @@ describe('the number of mappers', () => {
           )
         )
       })
-    fc.assert(
+    await fc.assert(
       fc.property(files, fc.integer({ min: 1, max: 500 }), (texts, size) => {
         const now = countSplitsOfFiles(texts, size)
         const bytes = texts.reduce((sum, { length }) => sum + length, 0)
@@ -184,8 +184,8 @@ describe('text in the figure', () => {
     expect(wrapToColumns('', 8, 2)).toEqual([''])
   })
 
-  test('never exceeds the given width or number of lines', () => {
-    fc.assert(
+  test('never exceeds the given width or number of lines', async () => {
+    await fc.assert(
       fc.property(
         fc.string(),
         fc.integer({ min: 1, max: 30 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import { findAgentCellAt, getAgentCellBox, layOutAgentGrid } from '../../../../src/labs/mesos/layout/agentGrid.ts'
@@ -14,8 +14,8 @@ import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, recordedMesos } from './support.ts'
 
 describe('many agents drawn as squares', () => {
-  test('all squares fit in the area, and a point in a square selects its agent', () => {
-    fc.assert(
+  test('all squares fit in the area, and a point in a square selects its agent', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 20_000 }),
         fc.integer({ min: 150, max: 2000 }),

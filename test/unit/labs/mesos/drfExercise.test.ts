@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { withAgentCapacity } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
@@ -76,7 +76,7 @@ describe('the DRF exercise', () => {
     expectRunToMatch(exerciseAt(THREE_WEIGHTED))
   })
 
-  it('equals the run for random exercises', { tags: ['slow'] }, () => {
+  it('equals the run for random exercises', { tags: ['slow'] }, async () => {
     const amount = (max: number) => fc.integer({ min: 1, max: max * 10 }).map((tenths) => tenths / 10)
     const row = fc.record({
       cpus: amount(6),
@@ -88,7 +88,7 @@ describe('the DRF exercise', () => {
       .array(row, { minLength: 1, maxLength: 6 })
       .map((rows) => rows.map((values, index) => ({ ...values, name: `Framework ${9 - index}` })))
     const input = fc.record({ cpus: amount(30), mem_gb: amount(40), gpus: fc.nat(4), frameworks })
-    fc.assert(
+    await fc.assert(
       fc.property(input, (values) => expectRunToMatch(toDrfExercise(values))),
       { numRuns: 150 },
     )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   layOutQuorumOverlaps,
@@ -13,8 +13,8 @@ const layout = layOutQuorumStage(participantsNamed(names), { width: 1366, height
 const [writer] = layout.cards
 
 describe('the region of a quorum', () => {
-  test('covers its client’s card and exactly its members, and no other card', { tags: ['slow'] }, () => {
-    fc.assert(
+  test('covers its client’s card and exactly its members, and no other card', { tags: ['slow'] }, async () => {
+    await fc.assert(
       fc.property(fc.constantFrom(...QUORUM_FIGURE_SIZES), fc.subarray(names), fc.boolean(), (size, members, many) => {
         const clients = many ? { writers: ['alice', 'bob', 'carol'], readers: ['alice', 'bob'] } : {}
         const stage = layOutQuorumStage({ ...participantsNamed(names), ...clients }, size)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { checkLinearizability } from '../../../../src/engine/linearizability/checkLinearizability.ts'
 import { type ConflictingOperation, findLinearizabilityConflict } from '../../../../src/labs/quorum/history/conflict.ts'
@@ -98,7 +98,7 @@ describe('the explanation of a linearizability violation', () => {
 
 test('a history with unique values has a conflict exactly when it is not linearizable (Gibbons and Korach 1997)', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   const instant = fc.integer({ min: 0, max: 14 })
   const operation = fc.record({
     verb: fc.constantFrom('put' as const, 'get' as const),
@@ -108,7 +108,7 @@ test('a history with unique values has a conflict exactly when it is not lineari
     isPending: fc.boolean(),
   })
   const seen = { violated: 0, explained: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(operation, { maxLength: 7 }), (drawn) => {
       const values = new Set<string>()
       const operations = drawn.flatMap(({ verb, value, from, lasts, isPending }, i): ConflictingOperation[] => {

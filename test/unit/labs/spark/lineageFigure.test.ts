@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { chooseClusterParts, layOutSparkNodes } from '../../../../src/labs/spark/layout/clusterRow.ts'
 import { layOutDependencyArrows } from '../../../../src/labs/spark/layout/dependencyArrows.ts'
@@ -197,7 +197,7 @@ describe('the lineage graph', { tags: ['slow'] }, () => {
     expect(operationsAroundFirstJoin(true)).toContain('join')
   })
 
-  test('for random programs, the focus is visible, and no shapes overlap or leave the figure', () => {
+  test('for random programs, the focus is visible, and no shapes overlap or leave the figure', async () => {
     const partitions = fc.constantFrom(1, 2, 3, 5, 12)
     const operation = fc.tuple(fc.nat(6), fc.nat(), fc.nat(), partitions, fc.boolean())
     const toLine = ([kind, first, second, count, hasAction], index) => {
@@ -230,7 +230,7 @@ describe('the lineage graph', { tags: ['slow'] }, () => {
       expect(focused.isFold).toBe(false)
       expect(focused.boxes.map(({ partition }) => partition)).toContain(model.focus.partition)
     }
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { minLength: 1, maxLength: 8 }), (operations) => {
         const lines = [`const r0 = ${pairs(3)}`, ...operations.map(toLine), `r${operations.length}.collect()`]
         const { at, length } = recordProgram(lines.join('\n'))

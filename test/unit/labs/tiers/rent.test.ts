@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { findIdleCapacityLabelCenter } from '../../../../src/labs/tiers/pages/own-or-rent/idleCardPosition.ts'
 import {
@@ -32,8 +32,8 @@ test('K1: if the peak load is ten times the mean, owning costs ten times as much
   expect([costs.owning, costs.renting].map(totalCostInCents)).toEqual([24_000, 2400])
 })
 
-test('K1: owning is cheaper than renting exactly above the break-even utilization that the page gives', () => {
-  fc.assert(
+test('K1: owning is cheaper than renting exactly above the break-even utilization that the page gives', async () => {
+  await fc.assert(
     fc.property(plans, (plan) => {
       const { use, breakEven, owning } = computeCapacityCosts(plan)
       const { renting } = computeCapacityCosts({ ...plan, load: plan.load.map((need) => Math.min(need, plan.owned)) })
@@ -63,8 +63,8 @@ test('K1: with infrastructure as a service, the user runs the application and th
   `)
 })
 
-test('the reported cheapest plan is the minimum over all numbers of owned machines', () => {
-  fc.assert(
+test('the reported cheapest plan is the minimum over all numbers of owned machines', async () => {
+  await fc.assert(
     fc.property(plans, (plan) => {
       const hours = plan.load.length === 12 ? 730 : 1
       const bills = Array.from({ length: 101 }, (_, own) =>
@@ -99,8 +99,8 @@ test('the label for the idle share covers no bar', () => {
   expect(place([0, 90, 0, 90])).toBeUndefined()
 })
 
-test('every plan survives a round trip through the URL', () => {
-  fc.assert(
+test('every plan survives a round trip through the URL', async () => {
+  await fc.assert(
     fc.property(plans, (plan) => {
       const place = { ...ownOrRentUrlCodec.defaults, ...plan }
       expect(ownOrRentUrlCodec.parse(ownOrRentUrlCodec.format(place))).toEqual({ state: place, errors: [] })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { nodesWithWrongPointers } from '../../../../src/protocols/chord/checks/properties.ts'
 import { analyzeChordRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
@@ -67,9 +67,9 @@ test('a node joins behind a crashed node if the ring has successor lists', () =>
   expect(wrongNodesOf(changed)).toEqual([])
 })
 
-test('joins at any step leave all pointers correct, even if they overlap', { tags: ['slow'] }, () => {
+test('joins at any step leave all pointers correct, even if they overlap', { tags: ['slow'] }, async () => {
   const newNodes = fc.uniqueArray(fc.constantFrom(0, 2, 27, 45, 47, 49, 51, 53, 57, 63), { minLength: 1, maxLength: 3 })
-  fc.assert(
+  await fc.assert(
     fc.property(newNodes, fc.integer({ min: 1, max: END }), fc.integer({ min: 1, max: 8 }), (nodes, start, gap) => {
       const actions = nodes.map((node, i) => join(node, start + i * gap))
       expect(wrongNodesOf(changeLesson(LESSON, { actions }))).toEqual([])

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { explainRecordedRun } from '../../../../src/narration/story/explainRun.ts'
@@ -146,8 +146,8 @@ const OUTCOMES: [RegExp, (result, ...parts: string[]) => boolean][] = [
   ],
 ]
 
-function expectTrueConclusionsAfterFaults(name) {
-  fc.assert(
+async function expectTrueConclusionsAfterFaults(name) {
+  await fc.assert(
     fc.property(randomFaults, (faults) => {
       const changed = applyRandomFaults(name, faults)
       const { conclusion, result, kind, run } = changed

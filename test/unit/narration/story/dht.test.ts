@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   applyRandomFaults,
@@ -102,10 +102,10 @@ const FACTS_BY_KIND = {
   keysUnavailable: ({ nodes }) => nodes.some(({ alive }) => !alive),
 }
 
-test('the conclusion of a random change agrees with the result', { tags: ['slow'] }, () => {
+test('the conclusion of a random change agrees with the result', { tags: ['slow'] }, async () => {
   const lessons = fc.constantFrom(...LESSONS.filter((name) => !/nodes|half|new|challenge/.test(name)))
   const settings = fc.constantFrom(undefined, { mode: 'iterative' }, { successors: 3, replicas: 2 })
-  fc.assert(
+  await fc.assert(
     fc.property(lessons, settings, randomFaults, (name, config, faults) => {
       const changed = applyRandomFaults(name, faults, name.startsWith('chord') ? { config } : {})
       const { kind, conclusion, result } = changed

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   applyRandomFaults,
@@ -115,7 +115,7 @@ describe('the conclusion of an HDFS run', () => {
     expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
   })
 
-  test('agrees with the result after random faults and settings', { tags: ['slow'] }, () => {
+  test('agrees with the result after random faults and settings', { tags: ['slow'] }, async () => {
     const check = (name, replication, faults) => {
       const changed = applyRandomFaults(name, faults, { config: { replication } })
       const { kind, conclusion, run, result } = changed
@@ -130,7 +130,7 @@ describe('the conclusion of an HDFS run', () => {
       if (kind === 'namenodeUnavailable') expect(isUp('namenode')).toBe(false)
     }
     const property = fc.property(fc.constantFrom(...LESSONS), fc.integer({ min: 1, max: 4 }), randomFaults, check)
-    fc.assert(property, { seed: 50, numRuns: 25 })
+    await fc.assert(property, { seed: 50, numRuns: 25 })
   })
 })
 

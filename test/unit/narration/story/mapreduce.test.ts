@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { remapUserActionsByEventName, withEventNames } from '../../../../src/engine/run/realignActions.ts'
 import { notesAboutWorkers } from '../../../../src/labs/mapreduce/components/boxes/boxParts.tsx'
@@ -249,7 +249,7 @@ test.each(publicScenarioNames.filter((name) => name.startsWith('mapreduce-') && 
   (name) => expect(findFlawsOfExplanation(changeLesson(name))).toEqual([]),
 )
 
-test('the conclusion of a randomly changed job agrees with its result', { tags: ['slow'] }, () => {
+test('the conclusion of a randomly changed job agrees with its result', { tags: ['slow'] }, async () => {
   const names = fc.constantFrom(WORD_COUNT, 'mapreduce-hello-world', 'mapreduce-slow-worker', 'mapreduce-top-bigrams')
   const settings = fc.record(
     {
@@ -260,7 +260,7 @@ test('the conclusion of a randomly changed job agrees with its result', { tags: 
     },
     { requiredKeys: [] },
   )
-  fc.assert(
+  await fc.assert(
     fc.property(names, settings, randomFaults, (name, config, faults) => {
       const changed = applyRandomFaults(name, faults, { config })
       const { kind, conclusion, result, run } = changed

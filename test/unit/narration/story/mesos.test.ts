@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   applyRandomFaults,
@@ -113,14 +113,14 @@ describe('the conclusion of a Mesos run', () => {
     expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
   })
 
-  it('agrees with the result after random faults and settings', { tags: ['slow'], timeout: 120_000 }, () => {
+  it('agrees with the result after random faults and settings', { tags: ['slow'], timeout: 120_000 }, async () => {
     const names = fc.constantFrom('mesos-two-frameworks', 'mesos-blue-file', 'mesos-drf-contended', 'mesos-remainder')
     const settings = fc.record({
       allocator: fc.constantFrom('drf', 'fair', 'sum', 'priority'),
       registration: fc.constantFrom('inOrder', 'together'),
       allocation_interval_s: fc.integer({ min: 1, max: 5 }),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(names, settings, randomFaults, (name, config, faults) => {
         const changed = applyRandomFaults(name, faults, { config })
         const { kind, conclusion, result } = changed

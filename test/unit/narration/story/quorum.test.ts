@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { explain } from '../../../../src/index.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
@@ -94,8 +94,8 @@ const settings = fc.record(
   { requiredKeys: [] },
 )
 
-test('the conclusion of a randomly changed run agrees with its result', { tags: ['slow'] }, () => {
-  fc.assert(
+test('the conclusion of a randomly changed run agrees with its result', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...LESSONS), randomFaults, settings, (name, faults, config) => {
       const changed = applyRandomFaults(name, faults, /leader|order-lost/.test(name) ? {} : { config })
       const { kind, conclusion, result } = changed

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import {
   applyRandomFaults,
@@ -40,9 +40,9 @@ test.each([
   expect(changeLesson(name, { edit: (document) => ({ ...document, without }) }).conclusion).toMatch(expected)
 })
 
-test('the conclusion of a randomly changed run agrees with its result', { tags: ['slow'] }, () => {
+test('the conclusion of a randomly changed run agrees with its result', { tags: ['slow'] }, async () => {
   const settings = fc.record({ preVote: fc.boolean(), disk_ms: fc.constantFrom(0, 5) })
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...LESSONS), randomFaults, settings, (name, faults, config) => {
       const changed = applyRandomFaults(name, faults, { config })
       const { kind, conclusion, result } = changed

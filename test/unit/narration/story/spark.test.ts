@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { explain } from '../../../../src/index.ts'
 import { withoutCacheCalls } from '../../../../src/protocols/spark/config.ts'
@@ -45,9 +45,9 @@ test.each(publicScenarioNames.filter((name) => name.startsWith('spark-')))(
   (name) => expect(findFlawsOfExplanation(changeLesson(name))).toEqual([]),
 )
 
-test('the conclusion of a randomly changed program agrees with its result', { tags: ['slow'] }, () => {
+test('the conclusion of a randomly changed program agrees with its result', { tags: ['slow'] }, async () => {
   const names = fc.constantFrom('spark-lazy', 'spark-reduce-by-key', 'spark-recovery')
-  fc.assert(
+  await fc.assert(
     fc.property(names, fc.integer({ min: 2, max: 4 }), randomFaults, (name, executors, faults) => {
       const changed = applyRandomFaults(name, faults, { config: { executors } })
       const { kind, conclusion, result, run } = changed

@@ -1,6 +1,6 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   changeLesson,
@@ -59,7 +59,7 @@ describe('the conclusion of a run of all layers', () => {
     expect(changeLesson(name, { actions }).answer(lesson.suggestion.measure)).toMatch(expected)
   })
 
-  test('names only the faults that matter, and agrees with the invariants, after random faults', () => {
+  test('names only the faults that matter, and agrees with the invariants, after random faults', async () => {
     const check = (faults) => {
       const changed = applyRandomFaultsToStack('stack-word-count', faults)
       expect(findFlawsOfExplanation(changed)).toEqual([])
@@ -68,6 +68,6 @@ describe('the conclusion of a run of all layers', () => {
       if (holds) expect(['counts', 'replicas'].map(changed.reading)).toEqual(['13 of 13', '3'])
       else expect(changed.kind).not.toBe('countsStored')
     }
-    fc.assert(fc.property(randomFaults, check), { seed: 50, numRuns: 6 })
+    await fc.assert(fc.property(randomFaults, check), { seed: 50, numRuns: 6 })
   })
 })

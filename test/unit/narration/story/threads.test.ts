@@ -1,5 +1,5 @@
 import { readdirSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ThreadsSnapshot } from '../../../../src/protocols/threads/snapshot.ts'
 import { changeLesson, findFlawsOfExplanation, findUnsupportedClaims } from '../../../support/changedRuns.ts'
@@ -45,8 +45,8 @@ test('a single choice of the next thread is not a cause', () => {
 })
 
 // Threads have no network, so killing a thread is their only fault.
-test('the conclusion of a run with a killed thread agrees with its result', { tags: ['slow'] }, () => {
-  fc.assert(
+test('the conclusion of a run with a killed thread agrees with its result', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...LESSONS),
       fc.nat(),
@@ -75,8 +75,8 @@ test('the conclusion of a run with a killed thread agrees with its result', { ta
   )
 })
 
-test('a run with a random seed and a disabled line has a well-formed explanation', { tags: ['slow'] }, () => {
-  fc.assert(
+test('a run with a random seed and a disabled line has a well-formed explanation', { tags: ['slow'] }, async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...LESSONS), fc.nat(1000), fc.nat(), (name, seed, pick) => {
       const { code } = new ThreadsSnapshot(changeLesson(name).run.end)
       const ids = [...code.lines.keys()].filter((id) => /\.(?:lock|unlock|up|down|signal)$/.test(id))

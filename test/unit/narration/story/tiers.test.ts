@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import {
   applyRandomFaults,
@@ -81,7 +81,7 @@ describe('the conclusion of a run of the cloud tiers', () => {
     expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
   })
 
-  it('agrees with the result after random faults and settings', { tags: ['slow'], timeout: 120_000 }, () => {
+  it('agrees with the result after random faults and settings', { tags: ['slow'], timeout: 120_000 }, async () => {
     const names = fc.constantFrom(
       'tiers-request',
       'tiers-cold-cache',
@@ -101,7 +101,7 @@ describe('the conclusion of a run of the cloud tiers', () => {
       incomplete: ({ missing }) => missing > 0,
       stale: ({ stale }) => stale,
     }
-    fc.assert(
+    await fc.assert(
       fc.property(names, settings, randomFaults, (name, config, faults) => {
         const changed = applyRandomFaults(name, faults, { config })
         const { kind, conclusion, result } = changed

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { findKeyOwner, inHalfOpenInterval, inOpenInterval } from '../../../../src/protocols/dht/identifiers.ts'
 
@@ -40,9 +40,9 @@ describe('intervals of the identifier circle', () => {
 })
 
 describe('the owner of a key (D2, CS162 slide 9)', () => {
-  test('is the first node at or after the key, going clockwise', () => {
+  test('is the first node at or after the key, going clockwise', async () => {
     const rings = fc.uniqueArray(fc.nat({ max: SIZE - 1 }), { minLength: 1, maxLength: SIZE })
-    fc.assert(
+    await fc.assert(
       fc.property(rings, (nodes) => {
         const sorted = [...nodes].sort((a, b) => a - b)
         for (const key of circle) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { mapReduceUserCodeRunner } from '../../../../src/protocols/mapreduce/user-functions/precompute.ts'
 import {
@@ -161,7 +161,7 @@ describe('failures in a chain', () => {
     expect(outputPairs(result)).toEqual(THREE_JOBS_OUTPUT)
   })
 
-  test('with crashes and delayed messages, the output equals a direct computation', SLOW, () => {
+  test('with crashes and delayed messages, the output equals a direct computation', SLOW, async () => {
     const words = fc.array(fc.constantFrom('a', 'b', 'c', 'd', 'e\n'), { maxLength: 25 })
     const crash = fc.record({
       node: fc.constantFrom('w1', 'w2', 'w3', 'w4', 'master', 'client'),
@@ -205,7 +205,7 @@ describe('failures in a chain', () => {
       expect([result.status, result.violations, outputPairs(result)]).toEqual(['done', [], expected])
       expect(result.properties).toMatchObject({ OutputIsDirectCount: 'holds' })
     }
-    fc.assert(fc.property(run, check), { seed: 35, numRuns: 60 })
+    await fc.assert(fc.property(run, check), { seed: 35, numRuns: 60 })
   })
 })
 

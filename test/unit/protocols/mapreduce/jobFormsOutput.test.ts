@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { job, resultOf } from './support.ts'
 
@@ -46,7 +46,7 @@ describe('the output invariants of a job that emits any rows', () => {
   })
 })
 
-test('tuples, partition, compare and emit give the result of a direct computation', { tags: ['slow'] }, () => {
+test('tuples, partition, compare and emit give the result of a direct computation', { tags: ['slow'] }, async () => {
   const reading = fc.tuple(fc.constantFrom('a', 'b', 'é', '[1]', '10'), fc.integer({ min: -12, max: 12 }), fc.nat(5))
   const settings = fc.record({
     reducers: fc.integer({ min: 1, max: 4 }),
@@ -61,7 +61,7 @@ test('tuples, partition, compare and emit give the result of a direct computatio
     compare: '(a, b) => b[1] - a[1] || (a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : 0)',
     reduce: `(key, values) => { const total = ${sum}; if (total > 0) emit(key, total); if (total > 3) emit(key[0], key[1]) }`,
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(reading, { minLength: 1, maxLength: 40, size: 'max' }), settings, (readings, config) => {
       const expected = Array.from({ length: config.reducers }, () => [])
       for (let day = 12; day >= -12; day--) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
 import {
@@ -95,7 +95,7 @@ describe('a line ends at CR, LF or CRLF', () => {
       })
       const sizes = fc.integer({ min: 1, max: 12 })
       await fc.assert(
-        fc.asyncProperty(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
+        fc.property(texts, sizes, sizes, async (text, splitBytes, pieceBytes) => {
           const splits = linesBySplit(text, splitBytes)
           const worker = createSameThreadWordCounter({ splitBytes, splits: splits.length, words })
           const table = await countWordsInChunks(sourceOf(text), [worker], undefined, pieceBytes)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { inputSplitRanges } from '../../../../src/engine/input/inputSplits.ts'
 import {
@@ -37,10 +37,10 @@ describe('records of a split', () => {
     expect(records(4, 10)).toEqual(['three'])
   })
 
-  test('the byte range that a map task reads matches its records, for any split boundaries', () => {
+  test('the byte range that a map task reads matches its records, for any split boundaries', async () => {
     const words = fc.constantFrom('a', 'rose\n', '\n', ' is ', '\xef\xbb\xbf')
     const texts = fc.array(words, { minLength: 1 }).map((all) => all.join(''))
-    fc.assert(
+    await fc.assert(
       fc.property(texts, fc.integer({ min: 1, max: 30 }), (text, splitBytes) => {
         for (const { offset, length } of inputSplitRanges(text.length, splitBytes)) {
           const records = readRecordsOfSplit({ offset, length, fileBytes: text.length }, text.slice(offset))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { publicScenario, publicScenarioNames } from '../../../support/scenarios.ts'
 import { get, narrationOf, put, quorumResult, quorumScenario } from './support.ts'
@@ -139,9 +139,9 @@ const inputs = fc.record({
 
 test('after any crash, refusal, loss or partition, unfinished work is reported and the suggested fixes complete it', {
   tags: ['slow'],
-}, () => {
+}, async () => {
   let stuckRuns = 0
-  fc.assert(
+  await fc.assert(
     fc.property(inputs, ({ before, during, at_ms, lost, config }) => {
       const actions = [before, put('V14'), { do: 'drop', message: lost, at_step: 2 }, { ...during, at_ms }, get()]
       const more = { config: { timeout_ms: 100, ...config } }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import {
   type ChartAxis,
@@ -231,7 +231,7 @@ describe('the layout', () => {
     expect(curves[0]?.points.some(({ point }) => point[1] === 9)).toBe(true)
   })
 
-  test('for any curves, all points and labels are inside the chart and all ticks have a finite position', () => {
+  test('for any curves, all points and labels are inside the chart and all ticks have a finite position', async () => {
     const axis = fc.record({
       label: fc.constant('x'),
       scale: fc.constantFrom('linear' as const, 'log2' as const, 'log10' as const),
@@ -243,7 +243,7 @@ describe('the layout', () => {
       tone: fc.constantFrom('now' as const, 'reference' as const),
       pale: fc.boolean(),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(anyCurve, { maxLength: 6 }), axis, axis, fc.boolean(), (curves, x, y, small) => {
         const named = curves.map((one, mark): ChartCurve => ({ ...one, name: `curve ${mark}`, mark }))
         const { labels, curves: placed, ...axes } = layOutChart(chartModel(named, x, y), { ...CHART_SPACE, small })
@@ -259,9 +259,9 @@ describe('the layout', () => {
     )
   })
 
-  test('labels that are pushed apart keep their order and a minimum distance', () => {
+  test('labels that are pushed apart keep their order and a minimum distance', async () => {
     const positions = fc.array(fc.double({ min: 0, max: 300, noNaN: true }), { maxLength: 12 })
-    fc.assert(
+    await fc.assert(
       fc.property(positions, (unsorted) => {
         const sorted = [...unsorted].sort((a, b) => a - b)
         const result = spreadPositionsApart(sorted, 18, 300)
