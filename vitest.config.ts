@@ -31,6 +31,8 @@ export default mergeConfig(
       // Simulations create many short-lived objects. With a larger young generation, fewer survive to be copied.
       execArgv: ['--max-semi-space-size=64'],
       expect: { requireAssertions: true },
+      // Snapshots are stored by title, so two titles must not be shortened to the same text.
+      taskTitleValueFormatTruncate: 1000,
       tags: [{ name: 'slow', description: 'Sweeps and large instances, which `npm test` leaves out.' }],
       projects: [
         {

@@ -11,8 +11,8 @@ import { faultFreeClusters, faultyClusters, repairedClusters } from './mesosArbi
 
 const QUICK_RUNS = 2
 
-function expectToHold({ check }, runs: number) {
-  const failure = check(runs)
+async function expectToHold({ check }, runs: number) {
+  const failure = await check(runs)
   expect(failure && describeFailure(failure)).toBeUndefined()
 }
 

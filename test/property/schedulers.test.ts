@@ -98,14 +98,14 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
     ),
   ]
   for (const { title, check, runs } of laws) {
-    test(title, () => {
-      const failure = check(runs)
+    test(title, async () => {
+      const failure = await check(runs)
       expect(failure && describeFailure(failure)).toBeUndefined()
     })
   }
 
   test('the same laws hold on a few clusters', () => {
-    const failures = laws.flatMap(({ check }) => check(QUICK_RUNS) ?? [])
+    const failures = laws.flatMap(async ({ check }) => (await check(QUICK_RUNS)) ?? [])
     expect(failures.map(describeFailure)).toEqual([])
   })
 })

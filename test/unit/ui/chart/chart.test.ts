@@ -74,7 +74,7 @@ describe('an axis', () => {
     const axis: ChartAxis = { label: 't', scale: 'log10' }
     expect(texts(axis, [0.1, 4], 10)).toEqual(['0.1', '0.2', '0.5', '1', '2'])
     expect(texts(axis, [0.1, 4], 3)).toEqual(['0.1', '1'])
-    expect(texts(axis, [1e-6, 1], 7)).toEqual(['1e-6', '1e-5', '1e-4', '0.001', '0.01', '0.1', '1'])
+    expect(texts(axis, [1e-6, 1], 7)).toEqual(['1e-6', '1e-5', '0.0001', '0.001', '0.01', '0.1', '1'])
   })
 
   test('starts at zero and ends at a round number, unless its range is given', () => {
