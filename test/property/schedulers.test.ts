@@ -104,8 +104,8 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
     })
   }
 
-  test('the same laws hold on a few clusters', () => {
-    const failures = laws.flatMap(async ({ check }) => (await check(QUICK_RUNS)) ?? [])
-    expect(failures.map(describeFailure)).toEqual([])
+  test('the same laws hold on a few clusters', async () => {
+    const failures = await Promise.all(laws.map(({ check }) => check(QUICK_RUNS)))
+    expect(failures.filter(Boolean).map(describeFailure)).toEqual([])
   })
 })
