@@ -13,7 +13,7 @@ export function listScenarioRegions(): [string, string][] {
   return distinctItems(COURSE_TOPICS.map(regionOf)).map((region) => {
     const topics = COURSE_TOPICS.filter((topic) => regionOf(topic) === region)
     const rows = topics.flatMap(({ lab, ...topic }) =>
-      listEntriesOfTopic({ lab, ...topic })
+      [...listEntriesOfTopic({ lab, ...topic }), ...(topic.build ? [topic.build] : [])]
         .filter((name) => isScenarioEntry(lab, name))
         .map((name) => [`[${readTitle(name)}](../#/${lab}/${name})`, code(name)]),
     )

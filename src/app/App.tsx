@@ -117,6 +117,7 @@ function AppShell() {
   return (
     <div
       className={`${styles.app} ${presenting ? styles.presenting : ''}`}
+      data-app
       data-panel-column={hasPanelColumn || undefined}
     >
       {!presenting && (

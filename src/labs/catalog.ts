@@ -12,6 +12,8 @@ export interface CourseTopic {
   readonly manual?: string
   /** Only a core topic has a chapter. `figures` are the screens of its one-page summary, each as `STOP/NUMBER`. */
   readonly chapter?: { readonly id: string; readonly figures: readonly string[] }
+  /** The small working system that "Build your own" opens. Every core topic has one. */
+  readonly build?: string
   /** At most six entries, in teaching order. */
   readonly lessons: readonly string[]
   /** The entries that the topic's card on the home page links to, each with a short title. */
@@ -40,6 +42,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     lab: 'quorum',
     manual: 'quorums',
     chapter: { id: 'chapter-quorums', figures: ['the-rule/2', 'the-cap-theorem/2'] },
+    build: 'quorum-build',
     lessons: [
       'quorum-sliders',
       'quorum-put-at-3-get-at-3',
@@ -48,7 +51,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       'quorum-read-repair',
       'quorum-cap-stock',
     ],
-    highlights: { 'quorum-sliders': 'Choose W and R', 'quorum-stale-read': 'A stale read' },
+    highlights: { 'quorum-sliders': 'Choose the quorums', 'quorum-stale-read': 'A stale read' },
     live: 'live',
     more: {
       'Read and write quorums': [
@@ -82,6 +85,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       id: 'chapter-chord',
       figures: ['shortcuts/2', 'a-node-joins/4'],
     },
+    build: 'chord-build',
     lessons: [
       'chord-key-mapping',
       'chord-fingers-80',
@@ -125,6 +129,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     description: 'Share a cluster by offering its resources to frameworks.',
     lab: 'mesos',
     chapter: { id: 'chapter-mesos', figures: ['summary/1', 'a-resource-offer/2'] },
+    build: 'mesos-build',
     lessons: [
       'mesos-two-frameworks',
       'mesos-drf-contended',
@@ -151,6 +156,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     description: 'Count words in parallel with map, shuffle and reduce.',
     lab: 'mapreduce',
     chapter: { id: 'chapter-mapreduce', figures: ['three-reducers/4', 'a-worker-crashes/3'] },
+    build: 'mapreduce-build',
     lessons: [
       'mapreduce-word-count',
       'mapreduce-placement',
@@ -194,6 +200,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     description: 'Replicate the blocks of a file so that it survives failures.',
     lab: 'mapreduce',
     chapter: { id: 'chapter-hdfs', figures: ['finding-the-blocks/2', 'replacing-a-replica/3'] },
+    build: 'mapreduce-hdfs-build',
     lessons: [
       'mapreduce-hdfs-blocks',
       'mapreduce-hdfs-read',

@@ -1,7 +1,7 @@
 import { findById } from '../engine/text/collections.ts'
 import { COURSE_TOPICS } from './catalog.ts'
 import type { Lab, LabContents, LabContentsDefinition } from './lab.ts'
-import { isScenarioEntry, listEntriesOfTopic } from './topics.ts'
+import { isScenarioEntry, listEntriesOfTopic, listUnlistedScenariosOfTopic } from './topics.ts'
 
 const EXPERIMENTS_PAGE = {
   id: 'experiments',
@@ -15,7 +15,7 @@ function listScenariosOfLab(lab: string): LabContents['scenarios'] {
     const listed = listEntriesOfTopic(topic)
       .filter((name) => isScenarioEntry(lab, name))
       .map((name) => ({ name, group: groups.find(([, names]) => names.includes(name))?.[0] }))
-    return [...listed, ...(topic.unlisted ?? []).map((name) => ({ name, isUnlisted: true }))]
+    return [...listed, ...listUnlistedScenariosOfTopic(topic).map((name) => ({ name, isUnlisted: true }))]
   })
 }
 

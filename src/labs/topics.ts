@@ -16,6 +16,12 @@ export function listEntriesOfTopic({ lessons, live, more = {}, exercises = {}, c
   return [...lessons, ...(live ? [live] : []), ...Object.values(more).flat(), ...Object.keys(exercises), ...challenges]
 }
 
+/** Returns the names of a topic's scenarios that no list of lessons offers. */
+export const listUnlistedScenariosOfTopic = ({ build, unlisted = [] }: CourseTopic): string[] => [
+  ...(build ? [build] : []),
+  ...unlisted,
+]
+
 /** The name of a built-in scenario starts with its lab, and the ID of a page does not. */
 export const isScenarioEntry = (lab: string, entry: string): boolean => entry.startsWith(`${lab}-`)
 
@@ -25,7 +31,8 @@ export const isScenarioEntry = (lab: string, entry: string): boolean => entry.st
  */
 export function findCourseTopic(lab: string, entry = ''): CourseTopic | undefined {
   const topics = COURSE_TOPICS.filter((topic) => topic.lab === lab)
-  const hasEntry = (topic: CourseTopic) => listEntriesOfTopic(topic).includes(entry) || topic.unlisted?.includes(entry)
+  const hasEntry = (topic: CourseTopic) =>
+    [...listEntriesOfTopic(topic), ...listUnlistedScenariosOfTopic(topic)].includes(entry)
   return topics.find(hasEntry) ?? findById(topics, lab)
 }
 

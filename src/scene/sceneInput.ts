@@ -26,6 +26,8 @@ export interface SceneKeyStep {
 export interface Permissions {
   /** Whether the user can change the run through this figure, with its menus and by dragging. */
   readonly canEdit: boolean
+  /** Whether one click on the background may add something. In a lesson, that would change the run by accident. */
+  readonly canBuild: boolean
   /** Whether the user can work with small controls and long details, such as zoom buttons, links and forms. */
   readonly canInspect: boolean
   /** Whether the user can go beyond what the screen asks for, with further settings, summaries and explanations. */
@@ -102,6 +104,7 @@ export const createStillSceneInput = <State, Config, Toggle extends string>(
   isOutcome: false,
   hasSummary: false,
   canEdit: false,
+  canBuild: false,
   canInspect: false,
   canExplore: true,
 })

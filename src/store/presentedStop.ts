@@ -23,6 +23,8 @@ interface PresentedStop {
   readonly fixedToggles: LectureKeyStep['show']
   /** Whether a text, a question or a task is shown beside the run or page. */
   readonly hasActivity: boolean
+  /** Whether the screen asks a question that has no answer yet. The figure then offers no gestures. */
+  readonly isQuestionOpen?: boolean
   /** Whether that panel's column stays free. A stop with a question has it on every screen, so its figure never moves. */
   readonly hasPanelColumn: boolean
   /** Whether the page is in self-study mode, which hides the controls that the lecture has not asked for. */
@@ -49,6 +51,8 @@ export const useCurrentLectureStopStore = create<PresentedStop>()(() => ({
 }))
 
 export const useIsStudying = (): boolean => useCurrentLectureStopStore((stop) => stop.isStudying)
+
+export const useIsQuestionOpen = (): boolean => useCurrentLectureStopStore((stop) => stop.isQuestionOpen === true)
 
 /** Returns the task on screen if it is graded by replay. Its run then changes only through the task's allowed moves. */
 export function getGradedTask(): LectureTask | undefined {

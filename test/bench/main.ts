@@ -7,8 +7,8 @@
  * machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, bugs, problems, grade,
- * spark, operations, wordcount, streaming, trace, page, phone, live. By default, all parts run. The last three need
- * `npm run build`.
+ * spark, operations, wordcount, streaming, trace, page, phone, live, drag. By default, all parts run. The last four
+ * need `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -27,6 +27,7 @@ import {
 } from './fingers.ts'
 import { benchmarkGrading } from './grading.ts'
 import { measureEventCost, RING_WORKLOADS } from './growth.ts'
+import { benchmarkKeyDrag } from './keyDrag.ts'
 import { benchmarkLiveSystems } from './live.ts'
 import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
 import { benchmarkTimeToVerdict } from './modelChecker.ts'
@@ -353,6 +354,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   page,
   phone: () => benchmarkPhone(note, values.baseline),
   live: () => benchmarkLiveSystems(note),
+  drag: () => benchmarkKeyDrag(note),
 }
 const { values, positionals } = parseArgs({
   options: { json: { type: 'string' }, baseline: { type: 'string' } },

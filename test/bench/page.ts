@@ -199,7 +199,7 @@ export function measureFrameRate(page: Page): Promise<number> {
 // The functions below run in the browser.
 
 /** Drops a scenario file on the page. Resolves with the time until the whole run is recorded. */
-function dropAndRecord(text: string): Promise<number> {
+export function dropAndRecord(text: string): Promise<number> {
   const start = performance.now()
   const data = new DataTransfer()
   data.items.add(new File([text], 'bench.json', { type: 'application/json' }))

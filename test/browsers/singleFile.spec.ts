@@ -49,7 +49,7 @@ inEachBrowser(() => {
     await test.step('a task of a chapter is solved', async () => {
       await app.goTo('chapter-hdfs/study/17')
       await app.click(selectors.taskNode('namenode'))
-      await app.click(selectors.firstMenuItem)
+      await app.click(selectors.firstNodeButton)
       await app.waitFor(selectors.solvedTask)
     })
 

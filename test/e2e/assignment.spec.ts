@@ -43,7 +43,7 @@ async function crashReplicas(page: Page, replicas: string[]) {
   await openItem(page, TASK)
   for (const replica of replicas) {
     await task.machine(page, replica).click()
-    await common.crashItem(page).click()
+    await common.crashButton(page).click()
   }
 }
 

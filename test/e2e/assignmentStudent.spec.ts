@@ -10,7 +10,6 @@ import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { publicLecture, readLectureText } from '../support/lectures.ts'
 import { student } from './locators/assignmentStudent.ts'
-import { common } from './locators/common.ts'
 import { practice } from './locators/practice.ts'
 import { task } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -120,7 +119,7 @@ test('a student solves every kind of item, finds the work after a reload, and ea
   expect(await page.evaluate(() => Object.keys(localStorage).filter((key) => /practice|study/i.test(key)))).toEqual([])
 })
 
-test('a solved task outlasts Try again and a worse attempt, and a forbidden move is refused', async ({ page }) => {
+test('a solved task outlasts Try again and a worse attempt, and a forbidden move is not offered', async ({ page }) => {
   await startAssignment(page)
   await openItem(page, SETTING)
   const panel = task.panel(page)
@@ -133,9 +132,9 @@ test('a solved task outlasts Try again and a worse attempt, and a forbidden move
   await expect(task.solved(panel)).toHaveCount(0)
   await student.showSavedAnswer(panel).click()
   await expect(task.solved(panel)).toBeVisible()
-  await student.replicas(page).first().click()
-  await common.crashItem(page).click()
-  await expect(student.refusedMove(page)).toBeVisible()
+  await student.replicas(page).first().click({ button: 'right' })
+  await expect(student.noActions(page)).toBeVisible()
+  await page.keyboard.press('Escape')
   await page.keyboard.press('p')
   await expect(student.footer(page)).toBeVisible()
   const { answers } = JSON.parse(String((await handIn(page)).content))

@@ -102,7 +102,7 @@ test('a teacher records the sample solutions of own tasks on a run and on a page
     scenario: 'chord-join-50',
     solve: async () => {
       await task.machine(page, '58').click()
-      await common.crashItem(page).click()
+      await common.crashButton(page).click()
     },
   }
   const ownScenario = {

@@ -31,7 +31,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
 
   await setTableView(page, false)
   await page.locator('svg [data-node="50"]').click()
-  await actions.stabilize(page).click()
+  await actions.stabilize(common.nodePanel(page, 50)).click()
   await page.keyboard.press('End')
   await setTableView(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 50 })

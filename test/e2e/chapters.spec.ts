@@ -301,10 +301,10 @@ test('a click on a cell of the risk chart tries its settings, and the solution r
   await expect(task.riskCell(page, '2 automatic')).toHaveText('4%')
 })
 
-test('a task disables the crash of a machine that it is not about', async ({ page }) => {
+test('a task offers no crash of a machine that it is not about', async ({ page }) => {
   await open(page, '#/chapter-hdfs/study/17')
-  await task.machine(page, 'client').click({ position: { x: 20, y: 10 } })
-  await expect(task.cutPower(page)).toBeDisabled()
+  await task.machine(page, 'client').click({ position: { x: 20, y: 10 }, button: 'right' })
+  await expect(page.getByRole('menuitem')).toBeDisabled()
   await page.keyboard.press('Escape')
   await task.machine(page, 'namenode').click({ position: { x: 20, y: 10 } })
   await task.cutPower(page).click()

@@ -5,6 +5,7 @@ import { findSameKeyLookupPair, formatLookupProgress } from '../../src/labs/chor
 import { describeWrongLookup } from '../../src/labs/chord/model/wrongLookupResult.ts'
 import { LABS } from '../../src/labs/registry.ts'
 import { mapVirtualNodesToMachines } from '../../src/protocols/chord/virtualNodes.ts'
+import { build } from './locators/build.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import {
@@ -243,4 +244,57 @@ test('parameters are in Settings, and the header does not overflow at 1200 px', 
     await chord.routingField(page).selectOption({ value: 'successor' })
     await expect(page.locator('main')).not.toHaveAttribute('data-steps', '5')
   })
+})
+
+/** Returns the position of an identifier on a ring of 64 identifiers that is drawn to scale. */
+const findPointOnRing = (page: Page, id: number) =>
+  chord.ringTrack(page).evaluate(
+    (ring: SVGCircleElement, angle): [number, number] => {
+      const [x, y, radius] = [ring.cx.baseVal.value, ring.cy.baseVal.value, ring.r.baseVal.value]
+      const point = new DOMPoint(x + radius * Math.sin(angle), y - radius * Math.cos(angle))
+      const onScreen = point.matrixTransform(ring.getScreenCTM() ?? undefined)
+      return [onScreen.x, onScreen.y]
+    },
+    (2 * Math.PI * id) / 64,
+  )
+
+test('a student adds a node, drags the key, crashes a node and looks up from another, without typing', async ({
+  page,
+}) => {
+  const expectSentence = (text: RegExp) => expect(page.locator('main')).toContainText(text)
+  await open(page, '')
+  await build.linkOnCard(page, 'chord').click()
+  await expectSentence(/finds key 33 at node 41 in 2 hops/)
+  await page.mouse.move(...(await findPointOnRing(page, 52)))
+  await expect(chord.ghostNode(page, 52)).toBeVisible()
+  await page.mouse.click(...(await findPointOnRing(page, 52)))
+  await expectSentence(/Node 52 has joined/)
+
+  await page.mouse.move(...(await findPointOnRing(page, 33)))
+  await page.mouse.down()
+  await page.mouse.move(...(await findPointOnRing(page, 47)), { steps: 3 })
+  await expect(chord.draggedRoute(page).first()).toHaveAttribute('data-hop', '0 3 41')
+  await expect(chord.fingerRow(page, 5)).toHaveAttribute('aria-current', 'true')
+  await page.mouse.up()
+  await expectSentence(/from node 3 finds key 47 at node 52 in 2 hops/)
+
+  await dht.node(page, 52).click()
+  await chord.crashSelected(page).click()
+  await expectSentence(/The ring is repaired without node 52/)
+  await dht.node(page, 21).click()
+  await chord.lookUpFromHere(page).click()
+  await expectSentence(/from node 21 finds key 47 at node 3 in 2 hops/)
+
+  await chord.keyHandle(page).press('Enter')
+  await page.keyboard.press('Shift+ArrowLeft')
+  await page.keyboard.press('Enter')
+  await expectSentence(/from node 21 finds key 37 at node 41 in 1 hop/)
+
+  // A stray click must not change a lesson.
+  await open(page, '#/chord/chord-join-50')
+  await page.mouse.click(...(await findPointOnRing(page, 27)))
+  await expect(chord.ghostNode(page, 27)).toContainText(chord.secondClickHint)
+  await expect(dht.node(page, 27)).toHaveCount(0)
+  await page.mouse.click(...(await findPointOnRing(page, 27)))
+  await expect(dht.node(page, 27)).toBeVisible()
 })

@@ -7,6 +7,7 @@ import { getDisplayedStepDetails } from '../../src/scene/frameFocus.ts'
 import type { Point } from '../../src/scene/graphics/geometry.ts'
 import { common } from './locators/common.ts'
 import { dragging, dragPreview, messageMenu } from './locators/manualActions.ts'
+import { mesos } from './locators/mesos.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, showState, test, waitForPaint } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
@@ -74,7 +75,7 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   await release()
   await expectNarration(page, model, 16)
   await node(page, 32).click()
-  await press(page, 'Enter')
+  await common.moreNodeActions(page).press('Enter')
   await startDragFromMenu(page, dragging.moveNodeItem)
   await press(page, 'Shift+ArrowRight', 'ArrowLeft')
   await expect(plainNarration(page)).toContainText(preview(41))
@@ -84,6 +85,28 @@ test('dragging a node previews the keys that would move, Escape cancels, and the
   await press(page, 'End')
   await setTableView(page)
   await expect.poll(() => pointersOf(page, 35)).toMatchObject({ pred: 20, succ: 41 })
+})
+
+test('a click shows a node’s buttons beside it, and a drag that starts in the figure selects no text', async ({
+  page,
+}) => {
+  await open(page, '#/raft/raft-request/12')
+  await messages(page).first().hover()
+  await expect(messages(page).first()).toHaveCSS('cursor', 'grab')
+  const server = node(page, 'S4').first()
+  const release = await drag(page, server, await centerOf(narration(page)))
+  await release()
+  expect(await page.evaluate(() => String(getSelection()))).toBe('')
+
+  await server.click()
+  await common.crashButton(page).hover()
+  await expectNoViolations(page, 'the buttons of a node')
+  await press(page, 'ArrowRight')
+  await expect(common.nodeButtons(page)).toBeHidden()
+  await server.click()
+  await common.crashButton(page).click()
+  await expect.poll(() => branchActionKinds(page)).toContain('crash')
+  await expect(common.nodeButtons(page)).toBeHidden()
 })
 
 test('a message moved past another message arrives after it, by mouse and by keyboard', async ({ page }) => {
@@ -121,24 +144,22 @@ test('on a zoomed ring, a drag pans the view unless it starts on the selected no
   await expect(branch(page)).toBeVisible()
 })
 
-test('canceling a task drag over an agent leaves the task in the tray', async ({ page }) => {
+test('canceling a task drag over an agent places no task', async ({ page }) => {
   const { task, agent } = await openOffer(page)
   const release = await drag(page, task, agent)
   await expect(narration(page)).toContainText(dragPreview.taskOverAgent)
   await press(page, 'Escape')
   await release()
-  await expect(narration(page)).toContainText(dragPreview.noTaskPlaced)
+  await expect(narration(page)).not.toContainText(dragPreview.taskOverAgent)
+  await expect(mesos.declineAll(page)).toBeVisible()
+  await expect(mesos.sendAnswer(page)).toHaveCount(0)
 })
 
 async function openOffer(page: Page) {
   await open(page, '#/mesos/mesos-answer-yourself')
   await press(page, 'End')
-  await dragging.answerOffer(page).click()
-  const sheet = dragging.offerSheet(page)
-  return {
-    task: dragging.firstTask(sheet),
-    agent: await centerOf(dragging.agent(sheet, 'S1')),
-  }
+  await expect(mesos.answerButton(page, 'Hadoop')).toBeVisible()
+  return { task: mesos.task(page, 'task 1'), agent: await centerOf(node(page, 'S1')) }
 }
 
 test.describe('by touch', () => {
@@ -177,7 +198,7 @@ test.describe('by touch', () => {
     await release()
     await expect(page.locator('[data-flying]')).toHaveText([/N2/])
     await node(page, 'reader').tap()
-    await press(page, 'Enter')
+    await common.moreNodeActions(page).tap()
     await startDragFromMenu(page, dragging.moveReadQuorumItem)
     await press(page, 'ArrowRight')
     await dragging.moveOn(page).tap()

@@ -61,6 +61,8 @@ test.describe('a run embedded in another page', () => {
       await expect(exporting.fullAppLink(frame)).toHaveAttribute('href', /^[^?]*#\/chord\/chord-join-50\/13/)
 
       // Manual actions are not available.
+      await frame.locator('svg [data-node="58"]').click()
+      await expect(common.nodeButtons(frame)).toHaveCount(0)
       await frame.locator('svg [data-node="58"]').click({ button: 'right' })
       await expect(frame.getByRole('menu')).toHaveCount(0)
       await page.keyboard.press('ArrowRight')

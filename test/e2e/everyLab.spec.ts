@@ -13,7 +13,7 @@ import {
   waitForPaint,
   waitUntilReady,
 } from './support/fixtures.ts'
-import { chooseByKeyboard } from './support/keyboard.ts'
+import { chooseByKeyboard, pressToolbarButton } from './support/keyboard.ts'
 import { labContents, samplesByLab } from './support/labContents.ts'
 import { expectStep, frameOf, lastStep } from './support/stepping.ts'
 import { branchActionKinds } from './support/url.ts'
@@ -147,7 +147,7 @@ for (const [lab, { scenario, node }] of runs) {
         for (let tries = 0; tries < 60 && (await chosen.count()) === 0; tries++) await page.keyboard.press('ArrowDown')
         await expect(chosen.first()).toBeAttached()
         await page.keyboard.press('Enter')
-        await chooseByKeyboard(page, common.crashItem(page))
+        await pressToolbarButton(page, common.crashButton(page))
         await expect.poll(() => branchActionKinds(page)).toEqual(['drop', 'crash'])
         const steps = await lastStep(page)
         await page.keyboard.press('End')

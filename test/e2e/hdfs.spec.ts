@@ -3,7 +3,7 @@ import { buildHdfsViewModel } from '../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { explainPlacementRule } from '../../src/labs/hdfs/model/placementReasons.ts'
 import { common } from './locators/common.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, test } from './support/fixtures.ts'
 import { openFromPicker, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -48,6 +48,30 @@ test('the picker opens HDFS scenarios; lost replicas are queued, and each target
   await expect(block.locator('[data-target="w6"]')).toBeVisible()
 })
 
+/** Clicks the card's title, because blocks cover its center. */
+async function actOnDatanode(page: Page, name: string, action: string) {
+  await job.node(page, name).click({ position: { x: 16, y: 12 } })
+  await hdfs.selectionAction(page, action).click()
+}
+
+async function expectGestures(page: Page) {
+  await openAsUser(page, '#/mapreduce/mapreduce-hdfs-build')
+  await hdfs.addFile(page).click()
+  await expect(page.locator('[data-block^="blk_6 "][data-look="stored"]')).toHaveCount(3)
+  await hdfs.addDatanode(page, 'r2').click()
+  await expect(page.getByText(hdfs.sentenceAfterAddingW7).first()).toBeVisible()
+  await page.locator('[data-block="blk_1 w1"]').click()
+  await expect(hdfs.replicaReasons(page)).toHaveText([/^w1/, /^w3.*different/, /^w4.*same/])
+
+  const down = page.locator('[data-standing="down"]')
+  await hdfs.rackName(page, 'r2').click({ force: true })
+  await hdfs.selectionAction(page, 'Crash').click()
+  await expect(down).toHaveCount(3)
+  await expect(page.getByText(hdfs.sentenceAfterCrashOfRack2).first()).toBeVisible()
+  await page.keyboard.press('ControlOrMeta+z')
+  await expect(down).toHaveCount(0)
+}
+
 async function expectEveryAction(page: Page) {
   const model = await modelOf('mapreduce-hdfs-write')
   await open(page, `#/mapreduce/mapreduce-hdfs-write/${model.lastStep}`)
@@ -69,9 +93,9 @@ async function expectEveryAction(page: Page) {
   const balanced = appended.withActions({ do: 'rebalance', at_step: end })
   await expectNarration(page, balanced, balanced.stepOf('nothingToBalance()'))
 
-  await actions.crash.perform(page, { node: 'w2' })
+  await actOnDatanode(page, 'w2', 'Crash')
   await expect(page.locator('[data-node="w2"][data-standing="down"]')).toBeVisible()
-  await actions.recover.perform(page)
+  await actOnDatanode(page, 'w2', 'Recover')
   await expect(page.locator('[data-node="w2"][data-standing="up"]')).toBeVisible()
 
   await actions.delete.perform(page)
@@ -87,5 +111,6 @@ for (const viewport of [
     // The actions need no panel.
     test.use({ viewport, preferences: {} })
     test('append, rebalance, crash, recover and delete', ({ page }) => expectEveryAction(page))
+    test('add a file and a datanode, ask for reasons, and crash a rack', ({ page }) => expectGestures(page))
   })
 }

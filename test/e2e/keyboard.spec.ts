@@ -99,14 +99,19 @@ test('P enters presenter mode, which shows the narration but not the next milest
 test('navigation through the ring, messages, pseudocode lines, invariants and the command palette', async ({
   page,
 }) => {
-  await test.step('the ring is one tab stop, in which Up and Down select a node and Enter opens its menu', async () => {
+  await test.step('the ring is one tab stop, in which Up and Down select a node and Enter shows its actions', async () => {
     await open(page, '#/chord/chord-join-50/16')
     await common.stage(page).focus()
     await page.keyboard.press('ArrowDown')
     await expect(page.locator('[data-inspected]')).toHaveAttribute('data-inspected', '58')
+    await expect(page.locator('[data-selection-status]')).toContainText('58')
     await page.keyboard.press('Enter')
-    await expect(common.crashItem(page)).toBeVisible()
+    await expect(common.nodeButtons(page).getByRole('button').first()).toBeFocused()
+    await page.keyboard.press('ArrowLeft')
+    await expect(common.moreNodeActions(page)).toBeFocused()
     await page.keyboard.press('Escape')
+    await expect(common.nodeButtons(page)).toBeHidden()
+    await expect(common.stage(page)).toBeFocused()
     await expectStep(page, 16)
   })
 

@@ -144,7 +144,7 @@ test('a node of the large ring is selected by keyboard and by a click', async ({
     await expect(dht.node(page, last)).toBeInViewport()
     await expect(dht.node(page, first)).not.toBeInViewport()
     await page.keyboard.press('Enter')
-    await expect(page.getByRole('menu')).toContainText(String(last))
+    await expect(common.nodeButtons(page)).toHaveAccessibleName(common.nameOfNodeButtons(last))
   })
 
   await test.step('a node on the canvas is selected by a click, and its menu crashes it', async () => {

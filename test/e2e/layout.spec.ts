@@ -239,9 +239,11 @@ test.describe('by touch', () => {
   test('touch targets are large and do not overlap, and the State panel shows a node’s values', async ({ page }) => {
     await open(page, '#/chord/chord-join-50/8')
     await page.locator('svg [data-node="4"]').tap()
+    // The node's actions lie over the buttons of the panels. Closing them keeps the node selected.
+    await common.closeNodeActions(page).tap()
     await showPanel(page, 'State', 'State')
     await expect(page.locator('dd[data-field="successor"]')).toBeInViewport({ ratio: 0.9 })
-    await actions.crash(page).tap()
+    await actions.crash(common.nodePanel(page, 4)).tap()
     await expect(page.locator('[data-fork]')).toBeVisible()
 
     const found: string[] = []

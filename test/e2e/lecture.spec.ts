@@ -292,9 +292,30 @@ test('a lecturer changes W to 1, steps to the consequence, and returns with one 
   await page.keyboard.press('e')
   for (const scope of [page, mirror]) {
     await expect(plainNarration(scope)).toHaveText(headline)
-    await expect(presenter.changeSetting(scope)).toBeVisible()
+    await expect(presenter.whatIf(scope)).toBeVisible()
   }
   await expect(page).toHaveURL(url)
+})
+
+test('a lecturer crashes the Mesos master from the "What if…" list and by a click', async ({ page }) => {
+  await openAsUser(page, '#/lecture-1/screen/resource-offers/2')
+  await page.keyboard.press('p')
+  const headline = await plainNarration(page).textContent()
+  const list = presenter.whatIfList(page)
+  await presenter.whatIf(page).click()
+  const sizes = await list
+    .locator('h2, button, label')
+    .filter({ hasText: /\S/ })
+    .evaluateAll((elements) => elements.map((element) => Number.parseFloat(getComputedStyle(element).fontSize)))
+  expect(sizes.length).toBeGreaterThan(8)
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(18)
+  await presenter.crashMaster(list).click()
+  await expect(plainNarration(page)).toContainText(lecture.masterCrashSentence)
+  await presenter.backToLecture(list).click()
+  await expect(plainNarration(page)).toHaveText(headline)
+  await presenter.master(page).click()
+  await presenter.crash(page).click()
+  await expect(plainNarration(page)).toContainText(lecture.masterCrashSentence)
 })
 
 test('a page of a lecture shows its settings on request, and Esc returns to the screen', async ({ page }) => {
@@ -303,19 +324,22 @@ test('a page of a lecture shows its settings on request, and Esc returns to the 
   const nodes = presenter.nodeCount(page)
   await expect(nodes).toBeHidden()
   const headline = await plainNarration(page).textContent()
-  await presenter.changeSetting(page).click()
+  await presenter.whatIf(page).click()
   await nodes.press('ArrowDown')
   await expect(plainNarration(page)).not.toHaveText(headline)
   await page.keyboard.press('Escape')
   await expect(plainNarration(page)).toHaveText(headline)
   await expect(nodes).toBeHidden()
-  await expect(presenter.changeSetting(page)).toBeVisible()
+  await expect(presenter.whatIf(page)).toBeVisible()
 })
 
 test('Page Down steps through the changed run while a dropdown has the focus', async ({ page }) => {
   await openAsUser(page, '#/lecture-1/screen/lookup/1')
   await page.keyboard.press('p')
-  await presenter.changeSetting(page).click()
+  // A change could give away the answer to this screen's question.
+  await expect(presenter.whatIf(page)).toBeDisabled()
+  await page.keyboard.press('PageDown')
+  await presenter.whatIf(page).click()
   const routing = presenter.routing(page)
   await routing.press('ArrowDown')
   await expect(routing).toHaveValue('finger')

@@ -395,3 +395,18 @@ test('Next shows where the tasks of the user’s text run, and the sentence foll
   await dataFlow.click()
   await expect(common.narration(page)).toHaveText(placement, { useInnerText: true })
 })
+
+test('a student places map tasks by dragging and by keyboard, also on a new worker', async ({ page }) => {
+  await openAsUser(page, '#/mapreduce/mapreduce-build')
+  const main = page.locator('main')
+  await job.movableTask(page, 1).dragTo(page.locator('svg [data-node="w4"]').first(), { steps: 4 })
+  await expect(main).toContainText(job.remoteReadConclusion(1, 'w4'))
+  await job.addWorker(page).click()
+  await expect(main).toContainText(job.idleWorkerConclusion('w5'))
+  await job.movableTask(page, 0).click()
+  await job.placeTask(page, 0).press('Enter')
+  await expect(main).toContainText(job.sameChoicePreview)
+  await page.keyboard.press('ArrowLeft')
+  await page.keyboard.press('Enter')
+  await expect(main).toContainText(job.remoteReadConclusion(0, 'w5'))
+})

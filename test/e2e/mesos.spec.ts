@@ -1,14 +1,10 @@
 import type { Page } from '@playwright/test'
-import { sentenceToText } from '../../src/engine/record/stepNote.ts'
-import { narrateUnsentOfferAnswer } from '../../src/labs/mesos/answer/narration.ts'
 import { summarizeAgentUsage } from '../../src/labs/mesos/model/agentUsage.ts'
 import { getActiveFrameworkStyles } from '../../src/labs/mesos/model/frameworkStyle.ts'
-import { findOffersAwaitingUser } from '../../src/labs/mesos/model/openOffers.ts'
 import { listFrameworkTaskLines } from '../../src/labs/mesos/model/taskLines.ts'
 import { explainWhyFrameworkWasPicked, summarizeFrameworkRanking } from '../../src/labs/mesos/text.ts'
 import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.ts'
 import { formatResourceShare, formatResourcesInWords } from '../../src/protocols/mesos/resources.ts'
-import { publicText } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
 import {
@@ -23,7 +19,7 @@ import {
   waitForPaint,
   waitUntilReady,
 } from './support/fixtures.ts'
-import { openNewScenario, openSettingsFromMainMenu } from './support/header.ts'
+import { openSettingsFromMainMenu } from './support/header.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
@@ -46,10 +42,13 @@ async function selectMaster(page: Page) {
   await expect(page.locator('[data-inspected="master"]')).toBeVisible()
 }
 
-/** Submits an action's form with its default values. */
-async function submitForm(page: Page, action: typeof ui.addAgent) {
-  await action.open(page).click()
-  await action.form(page).getByRole('button').click()
+async function dragTask(page: Page, task: string, agent: string) {
+  await ui.task(page, task).hover()
+  await page.mouse.down()
+  const to = await ui.node(page, agent).boundingBox()
+  if (to === null) throw new Error(`Agent ${agent} is not drawn`)
+  await page.mouse.move(to.x + to.width / 2, to.y + to.height / 2, { steps: 4 })
+  await page.mouse.up()
 }
 
 /** Returns a predicate for the step in which the master receives a framework's accept message. */
@@ -217,10 +216,7 @@ test('an answer that blocks MPI misses the goal, and a second try meets it', asy
   await ui.sendAnswer(page).click()
   await expect(ui.goal(page)).toHaveAttribute('data-goal-met', 'false')
   await ui.tryAgain(page).click()
-  for (const [i, agent] of ['S2', 'S1', 'S2'].entries()) {
-    await ui.task(page, `task ${i + 1}`).click()
-    await ui.offeredAgent(page, agent).click()
-  }
+  for (const [i, agent] of ['S2', 'S1', 'S2'].entries()) await dragTask(page, `task ${i + 1}`, agent)
   await ui.sendAnswer(page).click()
   await expect(ui.goal(page)).toHaveAttribute('data-goal-met', 'true')
 })
@@ -251,42 +247,21 @@ test('a quota is set in Settings, reserves resources for a framework, and can be
 test('a user answers the offer by mouse and by keyboard', async ({ page }) => {
   const model = await modelOf('mesos-answer-yourself')
   const end = model.recording.frame(model.lastStep)
-  const [answer] = findOffersAwaitingUser(end)
-  const preview = (draft) => sentenceToText(narrateUnsentOfferAnswer(answer, draft, (task) => `H${task.at(-1)}`))
   await open(page, `#/mesos/mesos-answer-yourself/${model.lastStep}`)
   await showPanel(page, 'Code')
-  await ui.ticket(page).click()
-  const sheet = ui.answerSheet(page, 'Hadoop')
-  await expect(ui.task(sheet, 'task 1')).toBeFocused()
+  await waitForPaint(page)
+  await dragTask(page, 'task 1', 'S3')
+  await expect(plainNarration(page)).toContainText(ui.placement('H1', 'S3'))
+  await expect(ui.cells(ui.bar(page, 'S3', 'cpus'), 'planned')).toHaveCount(2)
   await expect(ui.offerReason(page)).toContainText(
     explainWhyFrameworkWasPicked(end.state('master').ledger.at(-1), 'drf'),
   )
 
-  await test.step('dragging a task over an agent previews the remaining resources', async () => {
-    await waitForPaint(page)
-    const from = await ui.task(sheet, 'task 1').boundingBox()
-    const to = await ui.offeredAgent(sheet, 'S3').boundingBox()
-    if (from === null || to === null) throw new Error('There is nothing to drag')
-    await page.mouse.move(from.x + 30, from.y + from.height / 2)
-    await page.mouse.down()
-    await page.mouse.move(to.x + 60, to.y + 60, { steps: 4 })
-    await expect(plainNarration(page)).toHaveText(preview({ places: {}, held: 'task 1', over: 'S3' }))
-    await page.mouse.up()
-    await expect(sheet).toContainText(ui.placement('H1', 'S3'))
-  })
-
-  await test.step('the next task gets the focus, and Enter picks it up and places it on an agent', async () => {
-    await page.keyboard.press('Enter')
-    await expect(ui.offeredAgent(sheet, 'S1')).toBeFocused()
-    await expect(ui.offeredAgent(sheet, 'S1')).toHaveAccessibleName(/task 2.*S1/)
-    await expect(plainNarration(page)).toHaveText(preview({ places: { 'task 1': 'S3' }, held: 'task 2', over: 'S1' }))
-    await page.keyboard.press('Escape')
-    await expect(ui.task(sheet, 'task 2')).toBeFocused()
-    await page.keyboard.press('Enter')
-    await page.keyboard.press('Enter')
-    await expect(sheet).toContainText(`${ui.placement('H1', 'S3')}, ${ui.placement('H2', 'S1')}`)
-    await page.keyboard.press('Enter')
-  })
+  await ui.editAnswer(page).press('Enter')
+  await ui.agentChoice(page, 'task 2').getByRole('button', { name: 'S1' }).press('Enter')
+  await expect(plainNarration(page)).toContainText(`${ui.placement('H1', 'S3')}, ${ui.placement('H2', 'S1')}`)
+  await page.keyboard.press('Escape')
+  await ui.sendAnswer(page).press('Enter')
 
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   await page.keyboard.press('End')
@@ -296,17 +271,16 @@ test('a user answers the offer by mouse and by keyboard', async ({ page }) => {
   await expect(ui.cell(page, 'MPI task 1', 'state')).toHaveText('finished')
 })
 
-test('a user switches a framework to manual mode and back, and declines an offer', async ({ page }) => {
-  await open(page, `#/mesos/${LECTURE}/17`)
-  await ui.node(page, 'Hadoop').click()
-  await ui.makeManual(page).click()
-  await expect(common.editedBadge(page)).toBeVisible()
+test('a user places a task in place of an automatic framework, and declines an offer', async ({ page }) => {
+  const model = await modelOf(LECTURE)
+  await open(page, `#/mesos/${LECTURE}/${model.stepOf('offer(Hadoop)')}`)
+  await dragTask(page, 'task 1', 'S3')
+  await ui.sendAnswer(page).click()
+  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   await page.keyboard.press('End')
-  await expect(ui.answerButton(page, 'Hadoop')).toBeVisible()
-  await ui.makeAutomatic(page).click()
-  await page.keyboard.press('End')
-  await showInvariants(page)
-  await expect(page.locator('[data-property="EveryTaskRuns"]')).toHaveAttribute('data-holds', 'true')
+  await setTableView(page)
+  await expect(ui.row(page, 'Hadoop task 1')).toContainText('S3')
+  await setTableView(page, false)
 
   const manual = await modelOf('mesos-answer-yourself')
   const declined = manual.withActions({ do: 'decline', framework: 'Hadoop', at_step: manual.lastStep })
@@ -382,33 +356,33 @@ test('the table view matches the figure, and changing a parameter reruns the sce
   await expect(common.figure(page)).toContainText(ALLOCATION_MODULES.priority.title)
 })
 
-test('a user builds a new cluster on the page by adding an agent, a framework and tasks', async ({ page }) => {
-  await open(page, `#/mesos/${LECTURE}`)
-  await openNewScenario(page)
-  await expect(ui.scenarioMenu(page)).toContainText(JSON.parse(publicText('mesos-new')).title)
-  await page.keyboard.press('End')
-  await submitForm(page, ui.addAgent)
-  await page.keyboard.press('End')
+test('a user builds a cluster with one click for each part, changes sizes and drags a task', async ({ page }) => {
+  const usedCpus = (agent: string) => ui.cells(ui.bar(page, agent, 'cpus'), 'task')
+  await openAsUser(page, '#/mesos/mesos-build')
+  await ui.addAgent(page).click()
   await expect(ui.node(page, 'S2')).toHaveAttribute('data-standing', 'member')
-  await ui.submitTasks.open(page).click()
-  await ui.taskCount(page).fill('2')
-  await page.getByRole('checkbox', { name: 'S2' }).check()
-  await ui.submitTasks.form(page).getByRole('button').click()
-  await clickMoreAction(page, ui.addFramework.open(page))
-  await ui.addFramework.form(page).getByRole('button').click()
-  await page.keyboard.press('End')
-  await submitForm(page, ui.submitTasks)
-  await page.keyboard.press('End')
-  await setTableView(page)
-  for (const task of ['Hadoop task 1', 'Hadoop task 2', 'Hadoop task 3', 'MPI task 1'])
-    await expect(ui.cell(page, task, 'state')).toHaveText('finished')
-  await expect(ui.row(page, 'Hadoop task 2')).toContainText('S2')
+  await ui.addFramework(page).click()
+  await ui.addTask(page, 'MPI').click()
+  await expect(usedCpus('S1')).toHaveCount(2)
+
+  await ui.size(page, 'MPI').click()
+  await ui.increaseCpus(page).click()
+  await expect(usedCpus('S1')).toHaveCount(3)
+  await page.keyboard.press('Escape')
+  await ui.size(page, 'S2').click()
+  await ui.increaseCpus(page).click()
+  await expect(ui.node(page, 'S2')).toContainText(formatResourcesInWords({ cpus: 9, mem_gb: 8 }))
+  await page.keyboard.press('Escape')
+
+  await ui.addOwnFramework(page).click()
+  await expect(ui.answerButton(page, 'Spark')).toBeVisible()
+  await dragTask(page, 'task 1', 'S2')
+  await expect(usedCpus('S2')).toHaveCount(2)
 })
 
 test('a framework that is added to a DRF lesson joins the share diagram', async ({ page }) => {
   await open(page, '#/mesos/mesos-drf')
-  await clickMoreAction(page, ui.addFramework.open(page))
-  await ui.addFramework.form(page).getByRole('button').click()
+  await clickMoreAction(page, ui.addFramework(page))
   await expect(page.locator('[data-dominant-shares] [data-node="Hadoop"]')).toBeVisible()
 })
 

@@ -415,7 +415,7 @@ test('after a crash from a node’s menu, the finger table is that of a live nod
   await expect(page.locator('[data-finger^="42 "]')).toHaveCount(0)
 })
 
-test('the keyboard reaches a crashed node beside a finger table, and a closed menu returns the focus', async ({
+test('the keyboard reaches a crashed node beside a finger table, and closed actions return the focus', async ({
   page,
 }) => {
   await open(page, '#/chord/chord-lookup-54/1')
@@ -427,7 +427,7 @@ test('the keyboard reaches a crashed node beside a finger table, and a closed me
     await expect(common.stage(page)).toBeFocused()
     await page.keyboard.press('ArrowDown')
     await page.keyboard.press('Enter')
-    await expect(page.getByRole('menu')).toContainText(String(node))
+    await expect(common.nodeButtons(page)).toHaveAccessibleName(common.nameOfNodeButtons(node))
     await page.keyboard.press('Escape')
   }
 })

@@ -13,6 +13,7 @@ import {
   expect,
   open,
   openAsUser,
+  setHash,
   showInvariants,
   showPanel,
   showState,
@@ -57,6 +58,32 @@ test('from the home page, three actions lead to a stale read and its reason', as
     await page.reload()
     await expect(sliderScreen.slider(page, 'N')).toHaveValue('12')
   })
+})
+
+test('clicks choose both quorums on the sliders page, and change a system that the user builds', async ({ page }) => {
+  await openAsUser(page, '#/quorum/quorum-build')
+  await quorum.chooseQuorums(page).click()
+  await sliderScreen.member(page, 'N1', 'read').click()
+  await expect(common.narration(page)).toContainText(quorum.unavoidableOverlapSentence)
+  await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
+  await sliderScreen.member(page, 'N1', 'read').press('Enter')
+  await expect(common.narration(page)).toContainText(quorum.avoidableOverlapSentence)
+  await sliderScreen.chooseWriteQuorum(page).click()
+  await sliderScreen.member(page, 'N1', 'write').click()
+  await expect(common.narration(page)).toContainText(quorum.staleReadSentence)
+  await page.reload()
+  await expect(quorum.region(page, 'write')).toHaveAttribute('data-members', 'N2 N3')
+  await sliderScreen.slider(page, 'R').press('ArrowRight')
+  await expect(common.narration(page)).toContainText('overlap in N3. No choice avoids an overlap')
+  await expect(quorum.region(page, 'write')).toHaveAttribute('data-members', 'N2 N3')
+
+  await setHash(page, '#/quorum/quorum-build')
+  await quorum.node(page, 'writer').click()
+  await quorum.writeV2(page).click()
+  await expect(common.narration(page)).toContainText(quorum.successfulWriteSentence)
+  await quorum.node(page, 'N1').click()
+  await quorum.crash(common.nodeButtons(page)).click()
+  await expect(common.narration(page)).toContainText(quorum.sentenceAfterCrashOfN1)
 })
 
 test('CS162 slides 4 and 5: a put succeeds although N3 refuses, and a get returns its value', async ({ page }) => {

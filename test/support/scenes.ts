@@ -36,6 +36,7 @@ export async function listSceneInputs(
       ...area,
       canEdit: true,
       canInspect: area.maxTextScale === 1,
+      canBuild: false,
       canExplore: true,
       hasSummary: false,
       chosen: undefined,

@@ -102,7 +102,7 @@ export const commandsWithShortcuts: readonly AppCommand[] = [
       enabled: () => isRunActive() && view().presenting,
     },
     settings: {
-      title: 'Change a setting in presenter mode, or return',
+      title: 'Open “What if…” in presenter mode, or return',
       keys: ['e'],
       run: () => presenterSettings.toggle?.(),
       enabled: () => presenterSettings.toggle !== undefined,

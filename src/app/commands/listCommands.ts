@@ -179,7 +179,7 @@ function createOpenCommands(lab: LabWithContents): AppCommand[] {
   )
   const newScenarioCommand = defineCommand('scenarios', `new-${lab.id}`, {
     title: `New scenario: ${lab.title}`,
-    keywords: 'build your own blank create',
+    keywords: 'blank create',
     run: () => void openNewScenario(lab),
   })
   return [...open, ...pages, newScenarioCommand]

@@ -15,7 +15,7 @@ import styles from './HelpDialog.module.css'
 
 const GROUP_TITLES: Partial<Record<CommandGroup, string>> = { steps: 'Stepping through a run', view: 'View' }
 
-/** Shows the keyboard shortcuts, the legend, and help on dragging and files. */
+/** Shows the keyboard shortcuts, the legend, and help on gestures and files. */
 export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
   const { letterKeys, setLetterKeys, periodBlanksScreen, keepsNotices = false } = usePreferences()
   return (
@@ -72,15 +72,20 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
             <FigureLegend own={legend} />
           </section>
           <section className={styles.part}>
-            <h3>Dragging</h3>
+            <h3>Clicking and dragging</h3>
+            <p>
+              Click a node or a message to see its actions. With the keyboard, press Tab to reach the figure, the up or
+              down arrow to select a node, and Enter to show its actions.
+            </p>
             <p>
               To drop a message, drag it off its path. To reorder two messages, drag one past the other. You can also
-              move a node along the Chord ring, or move a read quorum to other replicas. When you answer a Mesos offer,
-              you can drag a task onto an agent.
+              drag a node or a key along the Chord ring, a read quorum to other replicas, a Mesos task onto an offered
+              agent, and a map task onto a worker.
             </p>
             <p>
               While you drag, the text above the figure previews the result. Press Esc to cancel. To use the keyboard
-              instead, choose Reorder or Move in the menu of a message or node, then press the arrow keys and Enter.
+              instead, choose Reorder or Move among the actions of a message or node, then press the arrow keys and
+              Enter.
             </p>
           </section>
           <section className={styles.part}>

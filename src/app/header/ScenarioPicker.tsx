@@ -2,7 +2,9 @@ import { ChevronDown } from 'lucide-react'
 import { type ComponentType, useState } from 'react'
 import { findById } from '../../engine/text/collections.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
+import { listOfferedScenarios } from '../../labs/offeredScenarios.ts'
 import { findCourseTopic, findCourseTopicOfScenario } from '../../labs/topics.ts'
+import { isBuildScenarioName } from '../../narration/story/finishedRun.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useSession } from '../../store/session/session.ts'
 import type { PageRoute } from '../../store/view.ts'
@@ -26,7 +28,9 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
     entry === undefined && topicOfRun?.lab === lab.id ? topicOfRun : findCourseTopic(lab.id, source ?? basedOn)
   // Show "edited" only for a changed built-in scenario, not for a scenario that the user created or renamed.
   const isEdited =
-    source === undefined && (basedOn !== undefined || lab.scenarios.some((builtIn) => builtIn.title === title))
+    source === undefined &&
+    !isBuildScenarioName(basedOn) &&
+    (basedOn !== undefined || listOfferedScenarios(lab).some((builtIn) => builtIn.title === title))
   const [isOpen, setOpen] = useState(false)
   const [Menu, setMenu] = useState<ComponentType<ScenarioMenuProps>>()
   // Load the menu without React.lazy, which would cache a failed load and never try again.

@@ -1,5 +1,5 @@
 import pictures from 'virtual:home-pictures'
-import { Check, ChevronDown, ChevronUp, Play } from 'lucide-react'
+import { Check, ChevronDown, ChevronUp, Play, Plus } from 'lucide-react'
 import { useState } from 'react'
 import type { CourseTopic } from '../../labs/catalog.ts'
 import { formatTopicPath } from '../../labs/topics.ts'
@@ -30,11 +30,18 @@ export function ChapterCard({ topic, status, isCurrent }: Props) {
           <PrerenderedSvg size={TOPIC_THUMBNAIL_SIZE} markup={pictures.covers[topic.id] ?? ''} />
         </div>
         <div className={styles.body}>
-          <h3>
-            <a className={styles.cardLink} href={`#${formatTopicPath(topic)}`} data-topic={topic.id}>
-              {topic.title}
+          <div className={styles.heading}>
+            <h3>
+              <a className={styles.cardLink} href={`#${formatTopicPath(topic)}`} data-topic={topic.id}>
+                {topic.title}
+              </a>
+            </h3>
+            <a className={styles.build} href={`#/${topic.lab}/${topic.build}`} data-build={topic.id}>
+              <Plus size={14} />
+              Build your own
+              <span className="visually-hidden">: {topic.title}</span>
             </a>
-          </h3>
+          </div>
           <p>{topic.description}</p>
           {status && (
             <StudyProgressBar

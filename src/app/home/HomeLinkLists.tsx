@@ -6,7 +6,6 @@ import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { exportProgress, importProgress, MAX_PROGRESS_FILE_SIZE, resetAllProgress } from '../progress/progressFile.ts'
 import { openBuiltInScenario } from '../routing/links.ts'
-import { openNewScenario } from '../routing/newScenario.ts'
 import { openFilePicker } from '../routing/scenarioFiles.ts'
 import { OWN_CODE_TOOLS } from '../topic/ownCodeTools.ts'
 import styles from './HomePage.module.css'
@@ -74,8 +73,8 @@ export function ToolLinks() {
       <Entry title="Predict" note="Guess the next step of a run" onClick={startPredicting} data-activity="predict" />
       <Entry
         title="Build your own ring"
-        note="Simulate a ring from scratch"
-        onClick={() => void openNewScenario({ blankScenario: 'chord-new' })}
+        note="Add nodes and drag a key"
+        href="#/chord/chord-build"
         data-activity="build"
       />
       {Object.entries(OWN_CODE_TOOLS).map(([id, { title, note, open }]) => (

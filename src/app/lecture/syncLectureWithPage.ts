@@ -13,7 +13,12 @@ import { getRunOfMainSession, mainSession, type SessionState } from '../../store
 import { mainView, setPresenterMode, type ViewState } from '../../store/view.ts'
 import { useScreenNumber } from '../presenter/screenNumberStore.ts'
 import { writeCurrentViewToUrl } from '../routing/links.ts'
-import { stopCountingHands, useQuestionStates } from './activity/questionState.ts'
+import {
+  findQuestionOfScreen,
+  isAnswerRevealed,
+  stopCountingHands,
+  useQuestionStates,
+} from './activity/questionState.ts'
 import { saveVotes } from './activity/voteStorage.ts'
 import { handleTypedScreenNumber } from './goToTypedScreen.ts'
 import { countScreensBefore, findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
@@ -50,6 +55,7 @@ export function syncLectureWithPage(): void {
   useLecture.subscribe(writeScreenToUrl)
   useLecture.subscribe(stopCountingOnOtherScreen)
   useQuestionStates.subscribe(saveVotes)
+  useQuestionStates.subscribe(publishScreen)
   mainView.subscribe(onViewChange)
   mainSession.subscribe(onSessionChange)
   window.addEventListener('keydown', handleTypedScreenNumber, { capture: true })
@@ -87,6 +93,7 @@ function publishScreen(): void {
   const canHavePanel = stop !== undefined && HAS_SIDE_PANEL[stop.kind]
   const hasActivity = canHavePanel && (hasPanel || current?.body !== undefined)
   const task = current?.kind === 'task' ? current : undefined
+  const question = isShown && !isWhatIf ? findQuestionOfScreen(lecture, screen) : undefined
   if (setLectureKeySteps(stop && { stop, current, onSelect })) mainSession.getState().refreshFrame()
   useScreenNumber.setState({
     current: isShown && !stop?.optional ? countScreensBefore(lecture, screen) + 1 : undefined,
@@ -105,6 +112,7 @@ function publishScreen(): void {
     task: !isLoading || task === useCurrentLectureStopStore.getState().task ? task : undefined,
     fixedToggles: isStudying || task ? current?.show : undefined,
     hasActivity,
+    isQuestionOpen: question !== undefined && !isAnswerRevealed(question, mainView.getState().presenting),
     hasPanelColumn: hasActivity || (canHavePanel && !isWhatIf && hasQuestion(stop)),
     isLoading,
     isAssignment: isShown && isStudentCopy(lecture),

@@ -50,6 +50,7 @@ export const ACTION_VERBS_IN_PAST_TENSE: Readonly<Record<string, string>> = {
 
   submit: 'submitted the job',
   resubmit: 'submitted the job again',
+  addWorker: 'added a worker',
   slow: 'changed the speed of',
   rebalance: 'started the balancer',
 
@@ -100,7 +101,7 @@ export function describeRequest(action: ScenarioAction): string | undefined {
   if (verb === 'append' && file) return `started an append to ${file}`
   if (verb === 'change' && fields.members) return `requested the members ${fields.members.join(', ')}`
   if (verb === 'submit' && framework) return `submitted tasks to ${framework}`
-  if (verb === 'join' && node !== undefined) return `added node ${node}`
+  if ((verb === 'join' || verb === 'addWorker') && node !== undefined) return `added node ${node}`
   if (verb === 'refuse') return fields.count === 0 ? `let ${node} accept writes` : `made ${node} refuse writes`
   if (verb === 'antiEntropy') return `started anti-entropy between ${node} and ${fields.with}`
   if (verb === 'replicate') return `asked ${node} to replicate to ${fields.to}`

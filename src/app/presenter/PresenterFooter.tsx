@@ -5,9 +5,9 @@ import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import { stepCommands } from '../commands/stepCommands.ts'
 import { useFooterControls } from './footerControlsStore.ts'
 import styles from './PresenterFooter.module.css'
-import { PresenterSettings } from './PresenterSettings.tsx'
 import { openSpeakerViewBesidePresentation } from './presenterMode.ts'
 import { useScreenNumber } from './screenNumberStore.ts'
+import { WhatIfButton } from './WhatIfButton.tsx'
 
 interface PresenterFooterProps extends ComponentProps<'section'> {
   /** The question to the class. */
@@ -53,11 +53,11 @@ export function PresenterFooter({
         ) : controls ? (
           controls
         ) : question === undefined ? (
-          <span>{status}</span>
+          <span data-footer-text>{status}</span>
         ) : (
           <>
-            <span>Question</span>{' '}
-            <b data-long={question.length > MAX_LARGE_QUESTION_LENGTH || undefined}>
+            <span data-footer-text>Question</span>{' '}
+            <b data-footer-text data-long={question.length > MAX_LARGE_QUESTION_LENGTH || undefined}>
               <TextWithFormulas text={question} />
             </b>
           </>
@@ -84,7 +84,7 @@ export function PresenterFooter({
       >
         <ChevronRight />
       </button>
-      {presenting && <PresenterSettings buttonClass={styles.button} />}
+      {presenting && <WhatIfButton />}
       {presenting && (
         <button
           type="button"

@@ -9,7 +9,7 @@ import { isInLecture, returnToLectureScreen, useLecture } from '../lecture/lectu
 let restoreScreen: (() => void) | undefined
 let stopWatching: (() => void) | undefined
 
-/** Opens the settings in presenter mode. They close when the presentation goes on without them. */
+/** Opens the "What if…" list, or a page's settings. They close when the presentation goes on without them. */
 export function openPresenterSettings(): void {
   pausePlayback()
   const lectureScreen = isInLecture() ? useLecture.getState().screen : undefined
@@ -21,6 +21,9 @@ export function openPresenterSettings(): void {
   const rememberScreen = (restore: () => void) => {
     restoreScreen ??= lectureScreen ? returnToLecture : restore
   }
+  // The lecturer may already have changed the run, in the figure or with the list.
+  const isRunChanged = !mainView.getState().page && mainSession.getState().undoHistory.position > 0
+  if (lectureScreen && isRunChanged) restoreScreen = returnToLecture
   stopWatching = combineCleanups(
     mainSession.subscribe(({ opened, undoHistory }, before) => {
       const run = before.opened
@@ -47,7 +50,8 @@ export function openPresenterSettings(): void {
   mainView.setState({ isChangingSettings: true })
 }
 
-function closePresenterSettings(): void {
+/** Closes the list or the settings, and keeps the changes. */
+export function closePresenterSettings(): void {
   stopWatching?.()
   restoreScreen = undefined
   mainView.setState({ isChangingSettings: false })

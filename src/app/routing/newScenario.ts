@@ -1,4 +1,5 @@
 import type { LabContents } from '../../labs/lab.ts'
+import { isBuildScenarioName } from '../../narration/story/finishedRun.ts'
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { switchSteppingMode } from '../../store/player/player.ts'
@@ -23,7 +24,7 @@ export function openNewScenario({ blankScenario }: Pick<LabContents, 'blankScena
 /** Renames the open scenario, which turns it into a custom scenario. */
 export function renameScenario(title: string): void {
   mainSession.getState().edit((before) => {
-    const { basedOn: _, ...old } = before
-    return { ...old, title }
+    const { basedOn, ...old } = before
+    return { ...(isBuildScenarioName(basedOn) ? before : old), title }
   })
 }

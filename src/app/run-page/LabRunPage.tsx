@@ -6,15 +6,19 @@ import type { Lab, LabViews } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { currentConclusion, currentKeyStepHeadline } from '../../store/player/keySteps.ts'
 import { useNarratedRun } from '../../store/player/narratedRun.ts'
+import { isAtOrNearEnd } from '../../store/player/ownSystemPlayback.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import { isAtEndOfRun, useHasRunEnded } from '../../store/player/runEnd.ts'
-import { BackgroundRenderer } from '../../store/player/shownRun.tsx'
+import { BackgroundRenderer, useTargetKeyStep } from '../../store/player/shownRun.tsx'
+import { usePreferences } from '../../store/preferences.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useFigureTextScale } from '../../store/presenterZoom.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useCauseExperiments } from '../../store/session/testCauses.ts'
+import { useIsOwnSystem } from '../../store/session/useIsOwnSystem.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
+import { useWhatIfSlots } from '../../store/whatIfSlots.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { HoverHighlight } from '../../ui/highlight/HoverHighlight.tsx'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
@@ -30,6 +34,8 @@ import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
+import { BuildBar } from '../build/BuildBar.tsx'
+import { BuildInstruction } from '../build/BuildInstruction.tsx'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { useLabTitle } from '../header/useCurrentTopic.ts'
@@ -90,7 +96,8 @@ function RunPageOfShownStep(props: Props) {
 function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened }: Props & { opened: LoadedRun }) {
   const presenting = useIsPresenting()
   const labTitle = useLabTitle(lab)
-  const said = useView((view) => view.narrationOverride)
+  // A drag changes that sentence in every frame, which must not render the whole page.
+  const isNarrationOverridden = useView((view) => view.narrationOverride !== undefined)
   const pane = useView((view) => view.pane)
   const isKeyStepMode = useIsSteppingByKeySteps()
   const logicalTime = useLogicalTimeSettings()
@@ -110,14 +117,19 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   // The lecture explains its own screens, and a notice or summary could give away an answer.
   const isGuided = isStudying || hasActivity
   const showsControls = useView((view) => !(isStudying || presenting) || view.toggles.controls === true)
-  const summaryTarget = useSummaryCardContainer(isLayer || isGuided ? undefined : opened)
+  const isBuilding = useIsOwnSystem()
+  const targetKeyStep = useTargetKeyStep()
+  const summaryTarget = useSummaryCardContainer(isLayer || isGuided || isBuilding ? undefined : opened)
   const currentLab = useMemo(() => ({ views }), [views])
   const { scenario } = opened
   const { panes, open } = useSidePanes(views, scenario)
-  const [target, setTarget] = useState<HTMLElement | null>(null)
+  const [besideNarration, setTarget] = useState<HTMLElement | null>(null)
+  const whatIfList = useWhatIfSlots(({ requests }) => requests)
+  const target = whatIfList ?? besideNarration
+  const hasSharedEntries = !isLayer && whatIfList === null
   const actions = useMemo(
-    () => ({ target, SharedEntries: isLayer ? undefined : TryItList, opensMenuOnFirstClick: hasActivity }),
-    [target, isLayer, hasActivity],
+    () => ({ target, SharedEntries: hasSharedEntries ? TryItList : undefined }),
+    [target, hasSharedEntries],
   )
   const [badge, setBadge] = useState<HTMLElement | null>(null)
   const [alert, setAlert] = useState<HTMLElement | null>(null)
@@ -155,6 +167,10 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const hasCard = hasSummary || isCardNext || summaryTarget instanceof HTMLElement
   const summary = <SummaryCard hasNotice={isNoticeInSummary} />
   const editor = presenting ? undefined : views.editor
+  const showsMessages = usePreferences((preferences) => preferences.showsMessages)
+  const isSteppingThrough = !isAtOrNearEnd(opened, targetKeyStep)
+  const hasBuildBar = isBuilding && !showsMessages && !isSteppingThrough
+  const panelToggles = <PanelToggles panes={panes} open={panel ? undefined : shownPane} badgeRef={setBadge} />
   const topicLine = (
     <BackToExerciseLink opened={opened}>
       <TopicBreadcrumb opened={opened} lessons={views.lessons} />
@@ -173,6 +189,7 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
             data-presenting={presenting || undefined}
             data-guided={(isGuided && !presenting) || undefined}
             data-side-pane={!Intro && hasSidebar ? (shownPane?.id ?? 'Summary') : undefined}
+            data-building={isBuilding || undefined}
             data-recording={opened.isRecording}
             data-step={opened.cursor}
             data-steps={opened.length}
@@ -205,8 +222,13 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
                       <div className={styles.sentence}>
                         <StepNarration headline={diagramHeadline} opened={opened} />
                       </div>
-                      {hasConclusion && hasEnded && !hasCard && !isExporting && <OutcomeTableButton opened={opened} />}
-                      {said === undefined && !isGuided && !(presenting && isKeyStepMode) && (
+                      {isBuilding && !presenting && !isExporting && (
+                        <BuildInstruction opened={opened} isSteppingThrough={isSteppingThrough} />
+                      )}
+                      {hasConclusion && hasEnded && !hasCard && !isExporting && !isBuilding && (
+                        <OutcomeTableButton opened={opened} />
+                      )}
+                      {!isNarrationOverridden && !isGuided && !(presenting && isKeyStepMode) && (
                         <RunFailureNotice
                           opened={narrated}
                           views={views}
@@ -259,9 +281,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
               <div className={styles.timeline} data-part="timeline">
                 {presenting ? (
                   <PresenterBar />
+                ) : hasBuildBar ? (
+                  <BuildBar opened={opened}>{panelToggles}</BuildBar>
                 ) : (
                   <Timeline lab={views} hidesDiagram={logicalTime !== undefined}>
-                    <PanelToggles panes={panes} open={panel ? undefined : shownPane} badgeRef={setBadge} />
+                    {panelToggles}
                   </Timeline>
                 )}
               </div>

@@ -1,5 +1,5 @@
 import thumbnailLoaders from 'virtual:topic-pictures'
-import { Activity, Code } from 'lucide-react'
+import { Activity, Code, MousePointerClick } from 'lucide-react'
 import { Fragment, useEffect, useState } from 'react'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { CourseTopic } from '../../labs/catalog.ts'
@@ -15,7 +15,7 @@ import { OWN_CODE_TOOLS } from './ownCodeTools.ts'
 import styles from './TopicPage.module.css'
 import { describeTopicEntry, type TopicEntry } from './topicEntries.ts'
 
-/** The main lessons, the live system, and a closed list of all other lessons. */
+/** "Build your own", the main lessons, the live system, and a closed list of all other lessons. */
 export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithContents }) {
   const thumbnails = useLessonThumbnails(topic)
   const describe = (name: string) => describeTopicEntry(topic, lab, name)
@@ -26,6 +26,7 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
     <section className={styles.explore} aria-label="Explore">
       <h2>Explore</h2>
       <p>Step through a lesson, then change it and see the effect.</p>
+      {topic.build && <EntryRow {...describe(topic.build)} Icon={MousePointerClick} />}
       <ul className={styles.lessons}>
         {topic.lessons.map(describe).map(({ name, path, title, slides }) => (
           <li key={name}>
@@ -50,7 +51,7 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
           </Fragment>
         ))}
         <h3>Your own runs</h3>
-        <LinkRow label="New scenario" hint="Build your own from scratch" onClick={() => void openNewScenario(lab)} />
+        <LinkRow label="New scenario" hint="Start with an empty system" onClick={() => void openNewScenario(lab)} />
         <EntryRow {...describe(COMPARISON_PAGE_ID)} />
       </DisclosureRow>
     </section>

@@ -41,20 +41,22 @@ function planCrash({ opened: { recording, cursor }, views }: TryItTabInputs): Tr
       jumpToStep(step)
       sendRequestToOpenMenu({
         nodes,
-        instruction: `Choose “${label}”, then step forward to see the effect. For another node, click that node twice.`,
+        instruction: `Choose “${label}”, then step forward to see the effect. You can also click any other node.`,
       })
     },
   }
 }
 
+export const DROP_MESSAGE_FEATURE: TryItEntryDefinition = {
+  id: 'drop',
+  title: 'Drop or delay a message',
+  description: 'Pick a message and see how the run changes.',
+  changesRun: true,
+  plan: planDrop,
+}
+
 export const TRY_IT_FEATURES: readonly TryItEntryDefinition[] = [
-  {
-    id: 'drop',
-    title: 'Drop or delay a message',
-    description: 'Pick a message and see how the run changes.',
-    changesRun: true,
-    plan: planDrop,
-  },
+  DROP_MESSAGE_FEATURE,
   {
     id: 'crash',
     title: 'Crash a node',

@@ -15,13 +15,14 @@ import type { SizedRingLayout } from '../dht/ring/ringSizes.ts'
 import { hasFingerRuler } from './layout/ringMeasurements.ts'
 import type { ChordRingShapes } from './layout/ringShapes.ts'
 import { computeRingViewport, MAX_NODES_AND_KEYS_IN_SVG } from './layout/ringViewport.ts'
+import { buildSettledRingShapes } from './layout/settledRingShapes.ts'
 import type { ChordStageContent, RingAsideLayout } from './layout/stageLayout.ts'
 import { layOutChordStage } from './layout/stageLayout.ts'
 import type { ChordStageInputs } from './layout/stageShapes.ts'
 import { buildChordStageShapes } from './layout/stageShapes.ts'
 import { assignNodeCardSlots } from './model/cardSlots.ts'
 import type { FingerIndexRange } from './model/fingerRows.ts'
-import { buildFingerTableModel } from './model/fingerTable.ts'
+import { buildFingerTableModel, buildFingerTableOfSettledRing } from './model/fingerTable.ts'
 import { chooseNodeWhoseFingersToShow } from './model/fingerTableOwner.ts'
 import { getStepDetailsWithHeadline, listHeadlineNodes } from './model/headlineNodes.ts'
 import type { VisibleLookupPaths } from './model/lookupComparison.ts'
@@ -31,6 +32,7 @@ import { isRingBroken } from './model/ringCycles.ts'
 import type { RingSnapshot } from './model/ringSnapshot.ts'
 import { buildRingSnapshot, isSameRingSnapshot, listStoredRingKeys } from './model/ringSnapshot.ts'
 import type { ChordStageToggleValues } from './model/ringToggles.ts'
+import { describeSelectionOnSettledRing, describeSettledRing, type SettledRing } from './model/settledRing.ts'
 import { chooseNodeWhoseSuccessorsToShow } from './model/successorLists.ts'
 
 type ChordSceneInput = SceneInput<ChordState, ChordConfig, keyof ChordStageToggleValues>
@@ -57,16 +59,24 @@ const MAX_NODES_FOR_SPLIT_CHECK = 64
 
 /** Chooses the panel beside the ring. If `kind` is undefined, the node cards take its place. */
 function choosePanel(
-  { frame, config, toggles, chosen, actions }: ChordSceneInput,
+  { frame, config, toggles, chosen, actions, canBuild }: ChordSceneInput,
   isAtEnd: boolean,
   isStatePaneOpen: boolean,
+  settled: SettledRing | undefined,
 ) {
-  const comparison = toggles.comparison ? findVisibleSameKeyLookupPair(frame, config) : undefined
-  const focus = getDisplayedStepDetails(frame)
+  const pair = toggles.comparison ? findVisibleSameKeyLookupPair(frame, config) : undefined
+  // A user who drags a key back to an earlier position has not asked for a comparison.
+  const comparison = canBuild && pair?.lookups[1]?.repeatNote ? undefined : pair
+  const focus = settled?.focus ?? getDisplayedStepDetails(frame)
   // The table of the node that a lookup is about to reach lets a student choose the next hop before the node does.
   const receiver = toggles.receiver ? frame.inFlight[0]?.to : undefined
-  const owner = chooseNodeWhoseFingersToShow(frame, focus, (chosen ?? receiver) as DhtId | undefined)
-  const table = owner === undefined ? undefined : buildFingerTableModel(frame, focus, owner, config.bits)
+  const owner =
+    settled?.subject ?? chooseNodeWhoseFingersToShow(frame, focus, (chosen ?? receiver) as DhtId | undefined)
+  const table = settled
+    ? buildFingerTableOfSettledRing(frame, settled, config.bits)
+    : owner === undefined
+      ? undefined
+      : buildFingerTableModel(frame, focus, owner, config.bits)
   const isChosen = chosen !== undefined
 
   function chooseKind() {
@@ -81,13 +91,27 @@ function choosePanel(
     const isAboutJoin =
       isAtEnd ||
       (!isSearching && actions.some((action) => 'stabilize' in action && action.stabilize && action.node === owner))
-    const isNeedless = isAboutJoin && !isChosen && table?.rows.every(({ after }) => after === undefined)
+    // While the user builds a ring, the table always stays, so that the ring does not move between two clicks.
+    const isNeedless = !canBuild && isAboutJoin && !isChosen && table?.rows.every(({ after }) => after === undefined)
     const showsFingers = config.routing === 'finger' ? toggles.fingers && !isNeedless : isSearching
     if (table && showsFingers && (!comparison || isSearching || isChosen)) return 'fingers'
     return comparison && 'comparison'
   }
   const kind = chooseKind()
   return { kind, comparison, table: kind === 'fingers' ? table : undefined } as const
+}
+
+/** In "Build your own", the end of the run shows the result of the user's last action, or the selected node. */
+function findSettledRing(input: ChordSceneInput) {
+  const { frame, recording, config, chosen, actions, userChanges, canBuild, isAtEnd, isAnimating, keyStep } = input
+  // The sentence gives the result at once, and the messages of a repair would pass too quickly to be read.
+  if (canBuild && isAnimating && (keyStep?.step ?? recording.length) === recording.length) {
+    const action = actions.findLast((one) => one.do !== 'advance')
+    if (action && 'node' in action) return describeSettledRing(frame, config, action)
+  }
+  if (!canBuild || !isAtEnd || frame.next || frame.featuredMessages) return undefined
+  if (chosen !== undefined && isNodeUp(frame, chosen)) return describeSelectionOnSettledRing(chosen as DhtId)
+  return describeSettledRing(frame, config, userChanges.at(-1)?.action ?? actions.at(-1))
 }
 
 /** At the end of a run, the cards sum up its changes, unless the figure is about one request or one message. */
@@ -132,7 +156,11 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
   const isOutcome = isAtEnd && input.isOutcome
   // The selection of a live node asks for that node's card.
   const isAboutOutcome = isOutcome && (clicked === undefined || !isNodeUp(frame, clicked))
-  const panel = choosePanel(input, isAtEnd, isStatePaneOpen)
+  const broken = frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame)
+  const candidate = broken ? undefined : findSettledRing(input)
+  const panel = choosePanel(input, isAtEnd, isStatePaneOpen, candidate)
+  // The cards and the other panels have their own marks on the ring.
+  const settled = panel.kind === 'fingers' ? candidate : undefined
   // In a narrow box, an outcome's sentence is long, and cards would leave the ring too small to show its cause.
   const hasCards = toggles.cards && !(isAboutOutcome && isNarrowBox(box))
   const awaitsTable = config.routing === 'finger' && input.togglesAroundQuestion?.some(({ fingers = true }) => fingers)
@@ -144,14 +172,15 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
   const { subject, ...highlights } = chooseFocus(input, layout.aside, !panel.kind, showsEnd)
   const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked ?? subject) : undefined
   const isAboutOtherNodes =
-    highlights.runChanges || (isOutcome && frame.featuredMessages) || (hasLists && subject !== undefined)
-  const broken = frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame)
+    settled || highlights.runChanges || (isOutcome && frame.featuredMessages) || (hasLists && subject !== undefined)
   const cursor = input.isAtEnd ? recording.length : frame.cursor
   const canShowDetails = input.canEdit && input.canInspect && !toggles.table
   const snapshot = cache.keepIfSame(buildRingSnapshot(frame, highlights.focus))
   return {
     ...layout,
     ...highlights,
+    focus: settled?.focus ?? highlights.focus,
+    settled,
     frame,
     config,
     toggles,
@@ -161,7 +190,7 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
     isOutcome,
     snapshot,
     panel: panel.kind,
-    comparison: panel.comparison,
+    comparison: settled ? undefined : panel.comparison,
     // The table's comparison of each finger with the key would answer a question about the next hop.
     table: question && panel.table ? { ...panel.table, search: undefined, soughtKey: undefined } : panel.table,
     keysGivenInQuestion: question && (question.subjects.keys ?? []),
@@ -248,7 +277,9 @@ export function buildChordScene(input: ChordSceneInput, view: ChordViewState = {
   const fingers = table && { table, highlight }
   const hovered = usesCanvas ? view.hovered : undefined
   const inputs = { ...step, fingers, hovered, shownPaths, isMutated: view.isMutated, isTight: space !== textSpace }
-  const shapes = buildChordStageShapes(viewport, inputs)
+  const shapes = step.settled
+    ? buildSettledRingShapes(viewport, inputs, step.settled)
+    : buildChordStageShapes(viewport, inputs)
   // A guided screen's chart of hop counts is about the whole ring, so zoom buttons would only distract from it.
   const isOverview = !input.canExplore && step.panel === 'hopCounts' && !viewport.box
   return {

@@ -9,6 +9,7 @@ import {
   choiceField,
   integerField,
 } from '../../ui/controls/actionFields.ts'
+import { FaultActions } from '../../ui/controls/FaultActions.tsx'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
@@ -130,11 +131,15 @@ export function DhtActionForms({
         onSubmit={join}
       />
 
-      <ActionForm
-        label="Crash a node"
-        fields={[liveNodeField('node', 'Node', first)]}
-        onSubmit={({ node }) => performActionWithHashedNames({ do: 'crash', node: parseIdentifierOrName(node) }, bits)}
-      />
+      <FaultActions>
+        <ActionForm
+          label="Crash a node"
+          fields={[liveNodeField('node', 'Node', first)]}
+          onSubmit={({ node }) =>
+            performActionWithHashedNames({ do: 'crash', node: parseIdentifierOrName(node) }, bits)
+          }
+        />
+      </FaultActions>
       <MoreActionsMenu>
         <ActionForm
           label="Read a key"
@@ -156,15 +161,17 @@ export function DhtActionForms({
           ]}
           onSubmit={sendRequest('put')}
         />
-        <ActionForm
-          label="Crash many nodes"
-          submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
-          fields={[
-            integerField('percent', 'Percent of nodes', [1, 99], 50),
-            integerField('seed', 'Random seed', [0, 999_999], 1),
-          ]}
-          onSubmit={({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed))}
-        />
+        <FaultActions>
+          <ActionForm
+            label="Crash many nodes"
+            submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
+            fields={[
+              integerField('percent', 'Percent of nodes', [1, 99], 50),
+              integerField('seed', 'Random seed', [0, 999_999], 1),
+            ]}
+            onSubmit={({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed))}
+          />
+        </FaultActions>
         {children}
       </MoreActionsMenu>
     </>
@@ -176,7 +183,7 @@ export function findLatestLookup({ operations }: World): DhtOperation | undefine
 }
 
 /** Returns an identifier for a new node: the middle of the widest gap between live nodes. */
-function suggestFreeIdentifier(world: World, live: readonly DhtId[], size: number): DhtId {
+export function suggestFreeIdentifier(world: World, live: readonly DhtId[], size: number): DhtId {
   let best = { gap: 0, id: 0 }
   live.forEach((id, i) => {
     const next = live[(i + 1) % live.length] as DhtId

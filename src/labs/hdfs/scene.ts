@@ -8,10 +8,13 @@ import { createChartSpace, createFigureSpace, isNarrowBox } from '../../scene/gr
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
-import { type HdfsFigureToggle, layOutHdfsFigureAtStep } from './layout/hdfsFrameLayout.ts'
+import { placeAddDatanodeButton, placeAddFileButton } from './layout/addButtons.ts'
+import { type HdfsFigureAtStep, type HdfsFigureToggle, layOutHdfsFigureAtStep } from './layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from './layout/hdfsLayout.ts'
+import { layOutReplicaCallouts } from './layout/replicaCallouts.ts'
 import { listFileStrips } from './model/fileStrips.ts'
 import { buildHdfsViewModel, type HdfsViewModel } from './model/hdfsViewModel.ts'
+import { explainReplicasOfBlock } from './model/placementReasons.ts'
 import { type ReservedBlockPositions, reserveBlockPositionsForRun } from './model/reservedSlots.ts'
 import { hasCompletePipeline, summarizeFirstBlockPlacement } from './model/tradeOffs.ts'
 
@@ -38,12 +41,19 @@ function chooseDiagram(input: HdfsSceneInput, viewModel: HdfsViewModel) {
   return toggles.cluster && !isNarrowBox(box) ? ({ kind: 'cluster' } as const) : undefined
 }
 
+/** Removes the lines and labels that the reasons for a block's replicas replace. A message in flight keeps its path. */
+function withClearCorridor(figure: HdfsFigureAtStep): HdfsFigureAtStep {
+  const hops = figure.messages.every(({ small }) => small) ? [] : figure.hops
+  return { ...figure, hops, hopNumbers: [], links: [], timeoutMarks: [], captions: [], roles: new Map() }
+}
+
 /**
  * Lays out the namenode's metadata above the racks and their datanodes, or else chooses a diagram.
  *
  * @param followedBlock the block to shade while the user has selected no block.
+ * @param hasLimitedMoves whether a task or a challenge decides what the user may do.
  */
-export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId) {
+export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId, hasLimitedMoves = false) {
   const { frame, recording, config, box, textScale, toggles, chosen } = input
   // A key step that an author wrote for the end sums up the run.
   const viewModel = getViewModel(frame, config, !frame.next && input.keyStep?.isDerived === false)
@@ -63,16 +73,29 @@ export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId) {
     ? getOrCompute(slotsOfRuns, recording, () => reserveBlockPositionsForRun(recording, config))
     : undefined
   const shown = toggles.highlight ? viewModel : { ...viewModel, currentBlocks: [] }
-  const block = blocks.find((id) => id === chosen) ?? followedBlock
+  const chosenBlock = blocks.find((id) => id === chosen)
+  const figure = layOutHdfsFigureAtStep(frame, shown, layout, toggles, chosenBlock ?? followedBlock, slots)
+  const showsReasons = chosenBlock !== undefined && toggles.reasons && !input.keyStep?.isQuestion
+  const callouts = showsReasons
+    ? layOutReplicaCallouts(layout, explainReplicasOfBlock(frame, viewModel, chosenBlock))
+    : []
+  const canAdd = input.canEdit && !hasLimitedMoves
+  const canAddFile = canAdd && toggles.client && config.input === undefined
   return {
     kind: 'racks',
     space,
     blocks,
     chosen,
     isAnimating: input.isAnimating,
-    // A task asks for a click on a datanode, and its blocks cover most of its card.
-    canSelectReplicas: input.taskSubjects === undefined,
+    // A task asks for a click on a datanode, and its blocks and its rack would catch that click.
+    canSelectParts: input.taskSubjects === undefined,
     placement: toggles.placement ? summarizeFirstBlockPlacement(viewModel, recording) : undefined,
-    ...layOutHdfsFigureAtStep(frame, shown, layout, toggles, block, slots),
+    ...(callouts.length > 0 ? withClearCorridor(figure) : figure),
+    callouts,
+    addFileButton: canAddFile ? placeAddFileButton(layout, figure.clientHost !== undefined) : undefined,
+    addDatanodeButtons:
+      canAdd && toggles.racks
+        ? new Map(layout.racks.map(({ name, label }) => [name, placeAddDatanodeButton(label)]))
+        : undefined,
   } as const
 }

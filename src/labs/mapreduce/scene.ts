@@ -24,6 +24,7 @@ import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from 
 import { buildJobViewModel, countJobTasks, type JobViewModel } from './model/jobViewModel.ts'
 import { listHomesOfSplits } from './model/taskHosts.ts'
 import type { JobToggleName } from './model/toggles.ts'
+import { listMovableMapTasks, type MovableMapTasks } from './placing/movableTasks.ts'
 
 type JobRecording = Recording<MapReduceState>
 type JobSceneInput = SceneInput<MapReduceState, MapReduceConfig, JobToggleName>
@@ -35,6 +36,9 @@ interface JobSceneExtras {
   readonly chosenFocus?: JobFocus | undefined
   /** Whether another scheduler, such as Mesos, chooses the workers. */
   readonly isPlacedByOthers?: boolean
+  readonly canAddWorker?: boolean
+  /** The map tasks that the user can drag. */
+  readonly movable?: MovableMapTasks | undefined
   /** Set for an outcome. Recording the original run takes time, so only the outcome's schedule reads it. */
   readonly finishedRun?: Pick<FinishedJobRun, 'original'> | undefined
 }
@@ -79,9 +83,10 @@ const layOutColumnsAndRows = memoizeLast(
     hasCombiner: boolean,
     focus: JobFocus,
     omitted: JobColumn | false,
+    isEditable: boolean,
   ) => {
     const hidden = listHiddenJobColumns(toggles.mapOutput, toggles.reducers).concat(omitted || [])
-    const options = { hasCombiner, hidden, hasNodes: toggles.nodes, wantsAllPhases: toggles.allPhases }
+    const options = { hasCombiner, hidden, isEditable, hasNodes: toggles.nodes, wantsAllPhases: toggles.allPhases }
     return layOutJobFigure(box, textScale, { ...finished, maps, reducers, ...options }, focus)
   },
 )
@@ -90,7 +95,7 @@ function layOutDisplayedJob(
   input: JobSceneInput,
   { maps, reduces, outputs, shape }: JobViewModel,
   focus: JobFocus,
-  hasMapOutput: boolean,
+  { hasMapOutput, isAboutOutput }: { hasMapOutput: boolean; isAboutOutput: boolean },
 ) {
   const { frame, recording, config, box, textScale, toggles } = input
   const job = measureFinishedJob(recording, lastStepOfDisplayedJob(recording, recording.length, frame.cursor), config)
@@ -98,9 +103,22 @@ function layOutDisplayedJob(
   const isCramped = job.content === 'custom' && focus === 'output' && reduces.length > 0 && isNarrowBox(box)
   const hasFiles = outputs.every(({ status }) => status === 'stored' || status === 'gone')
   // Until there is map output, a narrow box needs that column's width for the words and their pairs.
-  const isMapping = focus === 'map' && !hasMapOutput && isNarrowBox(box)
-  const omitted = isMapping ? 'partition' : isCramped && (hasFiles ? 'result' : 'output')
-  return layOutColumnsAndRows(box, textScale, toggles, job, maps.length, reduces.length, shape.combiner, focus, omitted)
+  // A key step about that output needs the width of the splits instead.
+  const omittedInMapPhase = !hasMapOutput ? 'partition' : isAboutOutput && toggles.mapOutput && 'split'
+  const omitted =
+    focus === 'map' && isNarrowBox(box) ? omittedInMapPhase : isCramped && (hasFiles ? 'result' : 'output')
+  return layOutColumnsAndRows(
+    box,
+    textScale,
+    toggles,
+    job,
+    maps.length,
+    reduces.length,
+    shape.combiner,
+    focus,
+    omitted,
+    input.canBuild,
+  )
 }
 
 /** A derived key step without subjects is about a failure, whose messages and tasks must not be dimmed. */
@@ -144,34 +162,36 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
   const jobFocus = currentJobFocus({ ...shown, splits: model.splits })
   // In a narrow box, only the shuffle's columns include the reducers and their barrier.
   const isAboutReducers = isAboutBarrier || (!mapPhase && shown.reduces.some(({ worker }) => worker !== undefined))
-  const needsShuffle = toggles.shuffle || (isAboutReducers && jobFocus === 'map' && isNarrowBox(box))
+  const needsShuffle =
+    toggles.shuffle || (isAboutReducers && toggles.reducers && jobFocus === 'map' && isNarrowBox(box))
   const focus = extras.chosenFocus ?? (needsShuffle ? 'shuffle' : mapPhase && jobFocus !== 'input' ? 'map' : jobFocus)
   const schedule = buildSchedule(input, marked, extras)
   // In a narrow box, the overview's text would be too small to read.
   const hasOverview = !schedule && Boolean(toggles.overview) && !toggles.shuffle && !isNarrowBox(box)
+  const gestures = { canAddWorker: extras.canAddWorker, movableTasks: listMovableMapTasks(model, extras.movable) }
   // A followed word needs the columns.
   const machines =
-    findViewOfJob(toggles) === 'workers' && !marked?.isNarrated ? buildMachinesScene(input, model) : undefined
+    findViewOfJob(toggles) === 'workers' && !marked?.isNarrated ? buildMachinesScene(input, model, gestures) : undefined
+  const phase = mapPhase ?? currentJobPhase(shown, last)
   const columns =
     schedule || hasOverview || machines
       ? undefined
       : layOutJobFigureAtStep(
           frame,
           hideUnexplainedCuts(input, model),
-          layOutDisplayedJob(
-            input,
-            model,
-            focus,
-            shown.maps.some(({ status }) => status === 'done'),
-          ),
+          layOutDisplayedJob(input, model, focus, {
+            hasMapOutput: shown.maps.some(({ status }) => status === 'done'),
+            isAboutOutput: keyStep !== undefined && phase === 'combine',
+          }),
           input.chosen,
           {
             marked,
-            phase: mapPhase ?? currentJobPhase(shown, last),
+            phase,
             // The sentence about a followed word replaces the key step's sentence.
             subjects: marked?.isNarrated ? undefined : subjects,
             hidesBarrier: !toggles.progress,
             hasReasons: !extras.isPlacedByOthers,
+            ...gestures,
           },
         )
   return {

@@ -1,11 +1,7 @@
-import { Fragment } from 'react'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
-import { findFreeNumberedName } from '../../protocols/mesos/freeNames.ts'
 import { hasStandbyMaster, isMesosLeaderUp, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
-import type { MesosWorld } from '../../protocols/mesos/world.ts'
-import { frameworkStateOf } from '../../protocols/mesos/world.ts'
 import { useNotices } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
@@ -13,7 +9,6 @@ import { performAction } from '../../store/session/performAction.ts'
 import { mainView } from '../../store/view.ts'
 import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import {
-  type ActionFieldOption,
   type ActionFormField,
   type ActionFormValues,
   checkboxesField,
@@ -22,20 +17,17 @@ import {
   textField,
 } from '../../ui/controls/actionFields.ts'
 import { Button } from '../../ui/controls/Button.tsx'
+import { CrashOrRecoverEntry } from '../../ui/controls/CrashOrRecoverEntry.tsx'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
+import { usePermissions } from '../../ui/page/usePermissions.ts'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
-import { openOfferAnswerEditor } from './answer/draft.ts'
+import { findOfferAnsweredByDraft } from './answer/draft.ts'
+import { useUnsentOfferAnswer } from './answer/draftStore.ts'
+import { OfferAnswerButtons } from './answer/OfferAnswerButtons.tsx'
+import { createAddAgentAction, createAddFrameworkAction } from './model/additions.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
-import { doFrameworksTakeTurns } from './toggles.ts'
 import { useMesosRun } from './typedRun.ts'
-
-/** The suggested names for frameworks that the user adds. */
-const FRAMEWORKS = ['Hadoop', 'MPI', 'Spark', 'Storm', 'HBase'] as const
-
-function findFreeFrameworkName(world: MesosWorld): string {
-  return FRAMEWORKS.find((name) => world.status(name) === undefined) ?? findFreeNumberedName(world, 'F')
-}
 
 const AMOUNT_RANGE = [1, 1000] as const
 /** The form fields for a task's resources and duration. */
@@ -44,34 +36,18 @@ const TASK_FIELDS: readonly ActionFormField[] = [
   integerField('mem_gb', 'Memory per task (GB)', AMOUNT_RANGE, 4),
   integerField('duration_s', 'Task duration (s)', [1, MESOS_LIMITS.seconds], 5),
 ]
-/** The scheduling policies with which a framework can answer offers. */
-const POLICIES: readonly ActionFieldOption[] = [
-  { value: 'greedy', text: 'Greedy: use any offer that fits' },
-  { value: 'delay', text: 'Delay: wait for data locality' },
-  { value: 'manual', text: 'Manual: you answer the offers' },
-]
 /** The maximum number of agents that the task form lists. A larger cluster gets a "Find an agent" form instead. */
 const MAX_LISTED_AGENTS = 8
 
-/** A Place and a Decline button for each manual framework that has an open offer. */
-function OfferAnswerButtons({ world }: { world: MesosWorld }) {
-  return findOffersAwaitingUser(world).map((answer) => (
-    <Fragment key={answer.framework}>
-      <Button weight="solid" onClick={() => openOfferAnswerEditor(answer)}>
-        Place {answer.framework}’s tasks
-      </Button>
-      <Button
-        title={`Decline everything offered to ${answer.framework}, so that other frameworks can use it`}
-        onClick={() => performAction({ do: 'decline', framework: answer.framework })}
-      >
-        Decline all
-      </Button>
-    </Fragment>
-  ))
+interface MesosActionBarProps {
+  /** Whether the bar adds agents and frameworks, because the figure has no buttons for them. */
+  hasAddButtons: boolean
 }
 
 /** The actions that the user can perform on the cluster at any step. The buttons that answer an offer come first. */
-export function MesosActionBar() {
+export function MesosActionBar({ hasAddButtons }: MesosActionBarProps) {
+  const { canBuild } = usePermissions()
+  const draft = useUnsentOfferAnswer((state) => state.draft)
   const opened = useMesosRun()
   const isTask = useLectureTask() !== undefined
   if (opened === undefined) return null
@@ -96,7 +72,7 @@ export function MesosActionBar() {
   const names = namesOfItems(agents)
   // Whether an offer is waiting for the user's answer. The Place and Decline buttons then need the space, so the other
   // actions move into the overflow menu.
-  const isAnswering = findOffersAwaitingUser(world).length > 0
+  const isAnswering = findOffersAwaitingUser(world).length > 0 || findOfferAnsweredByDraft(draft, world) !== undefined
   const clusterActions = (
     <>
       {live.length > 0 && (
@@ -117,20 +93,7 @@ export function MesosActionBar() {
           }
         />
       )}
-      <ActionForm
-        label="Add an agent"
-        fields={[
-          textField('name', 'Name', findFreeNumberedName(world, 'S')),
-          integerField('cpus', 'CPUs', AMOUNT_RANGE, 8),
-          integerField('mem_gb', 'Memory (GB)', AMOUNT_RANGE, 16),
-        ]}
-        onSubmit={({ name, cpus, mem_gb }) =>
-          performAction({
-            do: 'addAgent',
-            agent: { name: String(name).trim(), cpus: Number(cpus), mem_gb: Number(mem_gb) },
-          })
-        }
-      />
+      {hasAddButtons && <Button onClick={() => performAction(createAddAgentAction(world))}>Add an agent</Button>}
       {names.length > MAX_LISTED_AGENTS && (
         <ActionForm
           label="Find an agent"
@@ -142,32 +105,13 @@ export function MesosActionBar() {
   )
   return (
     <ActionBar primaryActions={answerButtons}>
+      <CrashOrRecoverEntry world={world} node={mesosLeaderOf(world)} name="the master" />
       {!isAnswering && clusterActions}
       <MoreActionsMenu>
         {isAnswering && clusterActions}
-        <ActionForm
-          label="Add a framework"
-          fields={[
-            textField('name', 'Name', findFreeFrameworkName(world)),
-            choiceField('policy', 'Scheduling policy', POLICIES),
-            integerField('count', 'Number of tasks', [0, 100], 1),
-            ...TASK_FIELDS,
-          ]}
-          onSubmit={({ name, policy, ...values }) =>
-            performAction({
-              do: 'addFramework',
-              framework: {
-                name: String(name).trim(),
-                policy,
-                // A framework that took a whole offer would overtake those that launch one task at a time.
-                ...(doFrameworksTakeTurns(frameworks.map((other) => frameworkStateOf(world, other))) && {
-                  tasksPerOffer: 1,
-                }),
-                tasks: Number(values.count) === 0 ? [] : [parseTask(values)],
-              },
-            })
-          }
-        />
+        {hasAddButtons && (
+          <Button onClick={() => performAction(createAddFrameworkAction(world, canBuild))}>Add a framework</Button>
+        )}
         {isMesosLeaderUp(world) && <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>}
       </MoreActionsMenu>
     </ActionBar>

@@ -1,10 +1,10 @@
-import { useEffect, useMemo, useState } from 'react'
+import { useEffect, useState } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
+import { findByName } from '../../engine/text/collections.ts'
 import type { FinishedMesosRun } from '../../narration/mesos/story/tasks.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
-import { useView } from '../../store/view.ts'
 import { TimeChart } from '../../ui/diagram/TimeChart.tsx'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { PartitionOutlines } from '../../ui/stage/overlays/PartitionOutlines.tsx'
@@ -14,36 +14,34 @@ import { useMainMoveSelector } from '../../ui/stage/useMainMoveSelector.ts'
 import { useScene } from '../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../ui/stage/useStage.ts'
-import { findOfferAnsweredByDraft, openOfferAnswerEditor, useUnsentOfferAnswer } from './answer/draft.ts'
-import { narrateSentOfferAnswers } from './answer/narration.ts'
-import { OfferAnswerEditor } from './answer/OfferAnswerEditor.tsx'
+import { discardOfferAnswer, useUnsentOfferAnswer } from './answer/draftStore.ts'
+import { createTaskDragBehavior } from './answer/taskDragBehavior.tsx'
+import { useAnswerNarration } from './answer/useAnswerNarration.ts'
 import { AgentMapCanvas } from './components/agent-map/AgentMap.tsx'
+import { MesosAddButtons } from './components/MesosAddButtons.tsx'
 import { MesosFigure } from './components/MesosFigure.tsx'
+import { OpenSizePopupContext, type ResizeTarget } from './components/MesosHandles.tsx'
 import { MesosTableView } from './components/MesosTableView.tsx'
+import { SizePopup } from './components/SizePopup.tsx'
 import { MesosActionBar } from './MesosActionBar.tsx'
 import { selectMovesOfCluster, selectMovesOfShareDiagram } from './model/mainMoves.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { findUserControlledFramework, getMesosTogglesOfWorld } from './model/participants.ts'
+import { getMesosTogglesOfWorld } from './model/participants.ts'
 import { getMesosNodeMenuItems } from './nodeActions.ts'
 import { buildMesosScene, findMesosNodeAt } from './scene.ts'
-import { type MesosFrame, type MesosRun, useMesosRun } from './typedRun.ts'
+import { type MesosRun, useMesosRun } from './typedRun.ts'
 
-/** Shows the cluster. While the user answers an offer, shows the editor for that answer instead. */
+/** The buttons for a size open below this much of a card. */
+const TITLE_HEIGHT = 28
+
 export function MesosStage() {
   const opened = useMesosRun()
-  const frame = opened?.frame
-  const draft = useUnsentOfferAnswer().draft
-  const answer = useMemo(() => frame && findOfferAnsweredByDraft(draft, frame), [draft, frame])
-  const isWaitingForUser = frame !== undefined && findOffersAwaitingUser(frame).length > 0
+  if (opened === undefined) return null
   return (
     <>
-      {frame && answer && draft ? (
-        <OfferAnswerEditor world={frame} answer={answer} draft={draft} />
-      ) : (
-        opened && <ClusterStage opened={opened} />
-      )}
+      <ClusterStage opened={opened} />
       {/* A run that waits for the user's answer is not over yet. Put its summary card in a hidden container, so that the card does not take the place of the goal in the sidebar. */}
-      {isWaitingForUser && (
+      {findOffersAwaitingUser(opened.frame).length > 0 && (
         <div hidden>
           <SummaryCardContainer className={undefined} />
         </div>
@@ -52,29 +50,39 @@ export function MesosStage() {
   )
 }
 
-/** In a task, the result of the student's answer replaces the headline, which would otherwise repeat the task. */
-function useNarrationOfSentAnswers(frame: MesosFrame): void {
-  const isTask = useLectureTask() !== undefined
-  const overrideNarration = useView((view) => view.overrideNarration)
-  useEffect(() => {
-    const framework = isTask && findUserControlledFramework(frame)
-    if (!framework) return
-    overrideNarration(narrateSentOfferAnswers(frame, framework))
-    return () => overrideNarration(undefined)
-  }, [frame, isTask, overrideNarration])
-}
-
 /** Draws the agents, the master, the frameworks, and the messages between them. */
 function ClusterStage({ opened }: { opened: MesosRun }) {
-  const { frame } = opened
+  const { frame, scenario, tree, branch } = opened
   const stage = useStage(getMesosTogglesOfWorld(frame))
-  useNarrationOfSentAnswers(frame)
+  const draft = useUnsentOfferAnswer((state) => state.draft)
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another run has other offers with the same IDs
+  useEffect(() => discardOfferAnswer, [tree, branch])
+  useAnswerNarration(frame, draft)
+  const [resized, setResized] = useState<ResizeTarget>()
   const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
   const input = useSceneInput(opened, stage)
   const needsSchedule = input.toggles.schedule && opened.recording.complete
   const finishedRun = needsSchedule ? (finishedRunOf(opened) as FinishedMesosRun) : undefined
-  const scene = useScene(buildMesosScene, input, { finishedRun })
-  const { space, box, layout, chart, map, agentNames, awaitedAnswer } = scene
+  const { canEdit, canBuild, textScale } = input
+  const task = useLectureTask()
+  // A task or a challenge is about its own cluster.
+  const canAdd = canEdit && task === undefined && scenario.goal === undefined
+  const canPlaceTasks = canEdit && ((task?.task ?? scenario).allowed?.some((move) => move.do === 'accept') ?? true)
+  const scene = useScene(buildMesosScene, input, { finishedRun, draft, canPlaceTasks, canAdd })
+  const { space, box, layout, chart, map, agentNames } = scene
+  const addButtons = stage.size && !stage.toggles.table ? scene.addButtons : undefined
+  const menuOf = (node: string) => {
+    const card = layout.frameworks.get(node) ?? findByName(layout.agents, node)?.box ?? layout.agentArea
+    const onResize = (tasks?: readonly string[]) =>
+      setResized({ node, box: { ...card, height: TITLE_HEIGHT }, ...(tasks && { tasks }) })
+    return getMesosNodeMenuItems(node, frame, { canBuild, canPlaceTasks, onResize: canAdd ? onResize : undefined })
+  }
+  const closeSizePopup = () => {
+    setResized(undefined)
+    stage.box.current?.focus({ preventScroll: true })
+  }
+  // The popup lies outside an agent's card, so that the user sees the cells change.
+  const resizedAgent = resized && findByName(layout.agents, resized.node)
   useMainMoveSelector(scene.diagram ? selectMovesOfShareDiagram : selectMovesOfCluster(layout.hasRows))
   return (
     <StageFigure
@@ -85,25 +93,33 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
       ids={[...layout.frameworks.keys(), scene.master.name, ...layout.standbys.keys(), ...agentNames]}
       menuTitle={String}
       overlay={<PartitionOutlines stage={stage} frame={frame} />}
-      menuOf={(id) => getMesosNodeMenuItems(String(id), frame)}
+      menuOf={(id) => menuOf(String(id))}
+      getDragBehavior={(item) => createTaskDragBehavior(item, { frame, scene, draft, canBuild })}
       background={map && <AgentMapCanvas {...{ map, box, space }} />}
       nodeUnder={map && ((at) => findMesosNodeAt(scene, at))}
       staticShapes={
         chart ? (
           <TimeChart size={space} {...chart} />
         ) : (
-          <MesosFigure
-            scene={scene}
-            onAnswer={awaitedAnswer && (() => openOfferAnswerEditor(awaitedAnswer))}
-            onOpenMessage={(message, at) => setMenu({ message, at })}
-          />
+          <OpenSizePopupContext value={canAdd ? setResized : undefined}>
+            <MesosFigure scene={scene} onOpenMessage={(message, at) => setMenu({ message, at })} />
+          </OpenSizePopupContext>
         )
       }
       messages={scene.messages}
       tableView={<MesosTableView world={frame} />}
       emptyText={agentNames.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}
-      actions={<MesosActionBar />}
+      actions={<MesosActionBar hasAddButtons={canAdd && addButtons?.agent === undefined} />}
     >
+      {addButtons && <MesosAddButtons boxes={addButtons} world={frame} canBuild={canBuild} />}
+      {resized && canAdd && (
+        <SizePopup
+          target={{ ...resized, box: resizedAgent?.box ?? resized.box }}
+          side={resizedAgent && layout.isWide ? 'right' : 'bottom'}
+          {...{ opened, textScale }}
+          onClose={closeSizePopup}
+        />
+      )}
       {menu && <MessageMenu {...menu} onClose={() => setMenu(undefined)} />}
     </StageFigure>
   )

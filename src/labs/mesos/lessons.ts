@@ -5,7 +5,7 @@ import { attachButtonHandlersToLessons, goToKeyStepAndPerformAction } from '../b
 import type { LabLessons } from '../lesson.ts'
 import { LAST_STEP_CURSOR } from '../showOutcome.ts'
 import { withAgentCount } from './parameters/resizeCluster.ts'
-import { openEditorForFirstOffer, rerunWithMesosConfig } from './suggestions.ts'
+import { listTasksOfFirstOffer, rerunWithMesosConfig } from './suggestions.ts'
 import type { MesosRun } from './typedRun.ts'
 
 export const mesosLessons: LabLessons<MesosRun> = {
@@ -27,8 +27,8 @@ export const mesosLessons: LabLessons<MesosRun> = {
         framework: 'Torch',
         task: { cpus: 4, mem_gb: 12, gpus: 1, duration_s: 12, count: 2 },
       }),
-    'mesos-place-tasks': openEditorForFirstOffer,
-    'mesos-answer-yourself': openEditorForFirstOffer,
+    'mesos-place-tasks': listTasksOfFirstOffer,
+    'mesos-answer-yourself': listTasksOfFirstOffer,
   }),
   fallback: {
     suggestion: {

@@ -3,17 +3,58 @@ import type { FrameworkState } from '../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
-import { editFrameworkSettings } from './parameters/frameworkSettings.ts'
+import { showTaskPlacementList } from './answer/draftStore.ts'
+import { createAddTaskAction } from './model/additions.ts'
+import { findOffersOpenToUser } from './model/openOffers.ts'
+
+interface MesosNodeMenuOptions {
+  readonly canBuild: boolean
+  readonly canPlaceTasks: boolean
+  /** Opens the buttons for the size of the agent, or of a framework's tasks. Undefined if the cluster must not change. */
+  readonly onResize: ((tasks?: readonly string[]) => void) | undefined
+}
+
+/** A menu must have closed and returned the focus before a popup can take it. */
+const afterMenuCloses = (open: () => void) => () => void requestAnimationFrame(() => setTimeout(open))
 
 /** Returns the menu items that are currently available for a node. */
-export function getMesosNodeMenuItems(node: string, world: MesosWorld): MenuItem[] {
+export function getMesosNodeMenuItems(node: string, world: MesosWorld, options: MesosNodeMenuOptions): MenuItem[] {
   const state = isNodeUp(world, node) ? world.state(node) : undefined
   const buttons = getMesosNodeButtons(node, world)
-  if (state?.role === 'framework' && state.offers.length > 0) {
-    const hint = 'Return all offered resources to the master'
-    return [createActionMenuItem('Decline offer', hint, { do: 'decline', framework: node }), ...buttons]
+  const { onResize } = options
+  if (state?.role === 'framework') return [...listFrameworkItems(node, state, world, options), ...buttons]
+  if (state?.role === 'master') return [ALLOCATE, ...buttons]
+  if (state === undefined || onResize === undefined) return buttons
+  const hint = 'Change this agent’s CPUs and memory'
+  return [{ label: 'Resize', hint, isPrimary: true, run: afterMenuCloses(() => onResize()) }, ...buttons]
+}
+
+function listFrameworkItems(
+  framework: string,
+  { offers, tasks, queue }: FrameworkState,
+  world: MesosWorld,
+  { canBuild, canPlaceTasks, onResize }: MesosNodeMenuOptions,
+): MenuItem[] {
+  const items: MenuItem[] = []
+  const hasOffer = findOffersOpenToUser(world).some((offer) => offer.framework === framework)
+  const isPlacing = canPlaceTasks && hasOffer && queue.length > 0
+  if (isPlacing) {
+    const run = afterMenuCloses(() => showTaskPlacementList(framework))
+    items.push({ label: 'Place tasks', hint: 'Choose an offered agent for each waiting task', isPrimary: true, run })
   }
-  return state?.role === 'master' ? [ALLOCATE, ...buttons] : buttons
+  if (offers.length > 0)
+    items.push(
+      createActionMenuItem('Decline offer', 'Return all offered resources to the master', { do: 'decline', framework }),
+    )
+  if (onResize === undefined) return items
+  const addition = createAddTaskAction(world, framework, canBuild)
+  items.push({ ...createActionMenuItem('Add task', 'Submit one more task', addition), isPrimary: true })
+  const names = Object.keys(tasks)
+  if (names.length > 0) {
+    const run = afterMenuCloses(() => onResize(names))
+    items.push({ label: 'Resize tasks', hint: 'Change the tasks’ CPUs and memory', isPrimary: !isPlacing, run })
+  }
+  return items
 }
 
 const ALLOCATE: MenuItem = createActionMenuItem(
@@ -37,7 +78,7 @@ export function getMesosNodeButtons(node: string, world: MesosWorld): MenuItem[]
     }
     const hint = 'Remove this framework from the cluster and kill its tasks'
     const remove = createActionMenuItem('Remove', hint, { do: 'removeFramework', framework: node })
-    return [policyItem(node, state), crash, remove]
+    return [crash, remove]
   })
 }
 
@@ -54,19 +95,4 @@ const NODE_HINTS = {
     crash: 'Tasks keep running, but no offers are made without a leading master',
     recover: 'The master restarts and rebuilds its state from the agents and frameworks',
   },
-}
-
-/**
- * Returns the item that switches a framework between manual and automatic scheduling. Switching runs the scenario
- * again.
- */
-function policyItem(framework: string, { policy }: FrameworkState): MenuItem {
-  const isManual = policy === 'manual'
-  return {
-    label: isManual ? 'Automatic mode' : 'Manual mode',
-    hint: isManual
-      ? 'Let the framework’s scheduler answer offers; this restarts the run'
-      : 'Answer this framework’s offers yourself; this restarts the run',
-    run: () => editFrameworkSettings(framework, 'the scheduling policy', { policy: isManual ? 'greedy' : 'manual' }),
-  }
 }

@@ -12,6 +12,8 @@ import { createChartSpace, isNarrowBox } from '../../scene/graphics/figureSpace.
 import { type Point, rectContains } from '../../scene/graphics/geometry.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
+import { getDraftPlacements, getWaitingTask, type UnsentOfferAnswer } from './answer/draft.ts'
+import { layOutMesosAddButtons } from './layout/addButtons.ts'
 import { findAgentCellAt } from './layout/agentGrid.ts'
 import { countHiddenAgentMessages, layOutMesosMessages, layOutOfferArrows } from './layout/capsules.ts'
 import { layOutDominantShareDiagram } from './layout/dominantShareDiagram.ts'
@@ -32,7 +34,7 @@ import { buildOfferTicketRows } from './layout/ticketRows.ts'
 import { buildAgentMapCells, summarizeAgentUsage } from './model/agentUsage.ts'
 import { type FrameworkStyle, getAllFrameworkStyles } from './model/frameworkStyle.ts'
 import { getOfferedPartsByAgent, listLaunchesInFlight } from './model/offersAndLaunches.ts'
-import { findOffersAwaitingUser, getUnansweredOffers } from './model/openOffers.ts'
+import { findOffersAwaitingUser, findOffersOpenToUser, getUnansweredOffers } from './model/openOffers.ts'
 import { getMesosAgentsAndFrameworks } from './model/participants.ts'
 import { getSharesBeforeAndAfterStep } from './model/sharesAroundStep.ts'
 import { getMesosStepFocus } from './model/stepFocus.ts'
@@ -49,6 +51,11 @@ interface MesosSceneExtras {
   readonly finishedRun?: FinishedMesosRun | undefined
   /** A thumbnail has space for only a few agents, and no canvas for a map. */
   readonly maxAgents?: number
+  readonly draft?: UnsentOfferAnswer | undefined
+  /** Whether the user may answer offers. */
+  readonly canPlaceTasks?: boolean
+  /** Whether the user may add agents, frameworks and tasks. */
+  readonly canAdd?: boolean
 }
 
 /** More outlines would hide the colors of the squares in a map. */
@@ -78,7 +85,8 @@ function buildTimeChart(input: MesosSceneInput, finishedRun: FinishedMesosRun | 
 }
 
 /** Lays out the agents, the master, the frameworks, and the messages between them. */
-export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents }: MesosSceneExtras = {}) {
+export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras = {}) {
+  const { finishedRun, maxAgents, draft, canPlaceTasks, canAdd } = extras
   const { frame, recording, box, chosen, toggles } = input
   const nodes = getMesosAgentsAndFrameworks(frame)
   const listedAgents = nodes.agents.slice(0, maxAgents)
@@ -113,6 +121,16 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
     showsVerdicts: toggles.tasks && !input.keyStep?.isQuestion,
   })
 
+  const answers = canPlaceTasks ? findOffersOpenToUser(frame) : []
+  const drafted = answers.flatMap((answer) =>
+    Object.entries(getDraftPlacements(draft, answer)).map(([task, agent]) => ({
+      ...getWaitingTask(answer, task),
+      framework: answer.framework,
+      task,
+      agent,
+    })),
+  )
+
   const isAboutAgents = layout.agents.some(({ name }) => focus.subjects?.includes(name))
   const agents = layout.agents.map((place): AgentShape => {
     const { name } = place
@@ -120,11 +138,19 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
     const part = offered.get(name)
     // The master locks the rest of an accepted offer until the reply arrives.
     const isOnOffer = part?.isOpen && part.reply?.kind !== 'decline'
-    const accepted = sumResources(arriving.filter(({ isForwarded }) => !isForwarded))
+    const placed = drafted.filter(({ agent }) => agent === name)
+    const accepted = sumResources([...arriving.filter(({ isForwarded }) => !isForwarded), ...placed])
     const unused = isOnOffer ? subtractResources(part, accepted) : NO_RESOURCES
-    const isInvolved = focus.nodes.includes(name) || arriving.length > 0 || (isOnOffer && part.reply)
+    const isInvolved = focus.nodes.includes(name) || arriving.length + placed.length > 0 || (isOnOffer && part.reply)
     const before = frame.last?.node === name ? (frame.last.before as AgentState | undefined) : undefined
-    const { cells: plainCells, executors } = buildAgentContents(frame, name, identities, arriving, unused, before)
+    const { cells: plainCells, executors } = buildAgentContents(
+      frame,
+      name,
+      identities,
+      [...arriving, ...placed],
+      unused,
+      before,
+    )
     const row = rows.find((one) => one.name === name)
     const isHighlighted = row?.isHighlighted ?? false
     const cells = plainCells.map((cell) => (cell.use === 'offered' ? { ...cell, isHighlighted } : cell))
@@ -134,7 +160,8 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
       ...appearanceOf(name),
       place,
       cells,
-      executors: toggles.executors ? executors : undefined,
+      // An executor would not name the tasks that the user has just placed.
+      executors: toggles.executors && placed.length === 0 ? executors : undefined,
       showsTasks: toggles.tasks,
       isFaded: isAboutAgents && !isInvolved && isNodeUp(frame, name),
       isPassedOver: part?.reply !== undefined && arriving.length === 0,
@@ -151,8 +178,12 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
       const figure = rankings.get(name)?.figure
       return figure === undefined ? undefined : module.formatSortKey(figure)
     })
+    const answer = answers.find(({ framework }) => framework === name)
+    const places = answer ? getDraftPlacements(draft, answer) : {}
+    const unplaced = answer?.waiting.flatMap(([task]) => (places[task] ? [] : task)) ?? []
+    const lineOptions = { ...toggles, places, showsAllSizes: input.canBuild }
     const lines = toggles.tasks
-      ? layOutFrameworkTasks(box, density, (maxLines) => listFrameworkTaskLines(frame, identity, maxLines, toggles))
+      ? layOutFrameworkTasks(box, density, (maxLines) => listFrameworkTaskLines(frame, identity, maxLines, lineOptions))
       : []
     const noun = master.allocator === 'priority' ? '' : master.allocator === 'sum' ? 'sum ' : 'share '
     return {
@@ -166,6 +197,7 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
         toggles.tasks && !toggles.shares && lines.length === 0 ? summarizeWaitingTasks(frame, identity) : undefined,
       hasShareChanged: toggles.shares && before !== undefined && before !== now,
       holdsOffer: toggles.offers && getUnansweredOffers(frame, name).length > 0,
+      draggableTasks: [...unplaced, ...Object.keys(places)],
     }
   })
 
@@ -186,6 +218,7 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
     box,
     layout,
     agentNames,
+    addButtons: canAdd && showsCluster ? layOutMesosAddButtons(layout) : undefined,
     /** A time chart, or else a diagram, replaces the cluster. */
     chart,
     diagram,
@@ -225,9 +258,15 @@ export function buildMesosScene(input: MesosSceneInput, { finishedRun, maxAgents
   }
 }
 
+/** Returns the agent whose card, square or row of the offer is at a point. */
+export function findMesosAgentAt({ layout, agentNames, rows }: MesosScene, at: Point): string | undefined {
+  if (layout.grid) return agentNames[findAgentCellAt(layout.grid, at) ?? -1]
+  return [...layout.agents, ...(layout.hasRows ? rows : [])].find(({ box }) => rectContains(box, at))?.name
+}
+
 /** Returns the node at a point of a figure whose agents are squares on a canvas. */
-export function findMesosNodeAt({ layout, master, agentNames }: MesosScene, at: Point): string | undefined {
+export function findMesosNodeAt(scene: MesosScene, at: Point): string | undefined {
+  const { layout, master } = scene
   const cards = [[master.name, layout.master] as const, ...layout.frameworks, ...layout.standbys]
-  const index = layout.grid && findAgentCellAt(layout.grid, at)
-  return cards.find(([, box]) => rectContains(box, at))?.[0] ?? agentNames[index ?? -1]
+  return cards.find(([, box]) => rectContains(box, at))?.[0] ?? findMesosAgentAt(scene, at)
 }

@@ -6,7 +6,7 @@ import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
 import { editScenarioConfig } from '../../store/session/editConfig.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { LAST_STEP_CURSOR } from '../showOutcome.ts'
-import { openOfferAnswerEditor } from './answer/draft.ts'
+import { showTaskPlacementList } from './answer/draftStore.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import type { MesosRun } from './typedRun.ts'
 
@@ -25,9 +25,9 @@ function firstTasksPlacedStep({ steps }: Recording): number {
   return kinds.lastIndexOf('runTask', kinds.indexOf('taskEnds')) + 1 || LAST_STEP_CURSOR
 }
 
-/** Opens the answer editor for the first offer that waits for the user. */
-export function openEditorForFirstOffer(): void {
+/** Opens the list of tasks for the first offer that waits for the user. */
+export function listTasksOfFirstOffer(): void {
   const run = getRunOfMainSession() as MesosRun | undefined
   const [answer] = run === undefined ? [] : findOffersAwaitingUser(run.frame)
-  if (answer !== undefined) openOfferAnswerEditor(answer)
+  if (answer !== undefined) showTaskPlacementList(answer.framework)
 }

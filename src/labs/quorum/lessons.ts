@@ -4,7 +4,7 @@ import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editScenarioAndShowLastStep } from '../showOutcome.ts'
 import { withQuorumConfig } from './actions/scenarioEdits.ts'
-import { playWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from './sliders/sliderRun.ts'
+import { playQuorumSliderRun, rerunWorstCaseWithQuorumSizes } from './sliders/sliderRun.ts'
 import type { QuorumRun } from './typedRun.ts'
 
 const rerun = (change: (scenario: QuorumScenario) => QuorumScenario) => () =>
@@ -66,7 +66,7 @@ export const quorumLessons: LabLessons<QuorumRun> = {
         measure: 'read',
         run: () => {
           rerunWorstCaseWithQuorumSizes({ r: 1 })
-          playWorstCaseQuorumRun()
+          playQuorumSliderRun()
         },
       },
       next: { title: 'All quorum pairs', path: '/quorum/quorum-overlap' },

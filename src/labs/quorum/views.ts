@@ -14,7 +14,7 @@ import { QuorumInvariantsPane } from './panes/QuorumInvariantsPane.tsx'
 import { QuorumParameterControls, QuorumParametersWithoutSizes } from './panes/QuorumParameterControls.tsx'
 import { QuorumSizesPane } from './panes/QuorumSizesPane.tsx'
 import { QuorumSliderScreen } from './sliders/QuorumSliderScreen.tsx'
-import { isWorstCaseQuorumRun } from './sliders/sliderRun.ts'
+import { isQuorumSliderRun } from './sliders/sliderRun.ts'
 import { QUORUM_TOGGLES } from './toggles.ts'
 
 const QuorumHistoryPane = createOnDemandPanel(
@@ -30,7 +30,7 @@ export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig, QuorumA
   Stage: QuorumStage,
   listToggles: () => QUORUM_TOGGLES,
   Parameters: QuorumParameterControls,
-  intro: { isFor: isWorstCaseQuorumRun, Screen: QuorumSliderScreen },
+  intro: { isFor: isQuorumSliderRun, Screen: QuorumSliderScreen },
   lessons: quorumLessons,
   compareView: { Sliders: QuorumSizesPane, Parameters: QuorumParametersWithoutSizes },
   loadQuestions: () => import('./questions.ts'),

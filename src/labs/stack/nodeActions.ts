@@ -4,7 +4,7 @@ import { getMapReduceClusterInStack, isMachineUp, wordCountsWrittenToStore } fro
 import { nodeAddressesOnMachine } from '../../protocols/stack/parts.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
-import { createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
+import { asPrimaryItem, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { findMachineOfNode, layerOfNode, STACK_LAYER_TITLES } from './model/layerNodes.ts'
 import type { CombinedSystemsViewModel } from './model/stackViewModel.ts'
 import { openLayerInLab } from './zoom/openLayerInLab.ts'
@@ -29,16 +29,20 @@ export function buildStackNodeMenu(node: Address, model: CombinedSystemsViewMode
         ? {
             label: `Crash ${name}`,
             hint: 'Stops everything that runs on this machine, in all layers',
+            isPrimary: true,
+            action: { do: 'crash', node: name },
             run: () => crashOrRecoverMachine('crash', name),
           }
         : {
             label: `Recover ${name}`,
             hint: 'Restarts the machine with the data on its disk',
+            isPrimary: true,
+            action: { do: 'recover', node: name },
             run: () => crashOrRecoverMachine('recover', name),
           },
     )
   else if (layer === 'mapreduce' && canSubmitJob(model))
-    items.push(createActionMenuItem('Submit', 'The client submits its MapReduce job', { do: 'submit' }))
+    items.push(asPrimaryItem(createActionMenuItem('Submit', 'The client submits its MapReduce job', { do: 'submit' })))
   if (layer === 'quorum') {
     const words = findByName(machines, name)?.words ?? wordCountsWrittenToStore(frame)
     for (const key of [...words.keys()].slice(0, MAX_READ_ITEMS))
@@ -49,6 +53,7 @@ export function buildStackNodeMenu(node: Address, model: CombinedSystemsViewMode
     {
       label: `Open ${STACK_LAYER_TITLES[layer]}`,
       hint: 'Shows this layer in its own lab, at the same step',
+      isPrimary: true,
       run: () => openLayerInLab(layer),
     },
   ]

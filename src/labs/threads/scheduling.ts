@@ -57,12 +57,16 @@ export function buildThreadMenu({ threads }: ThreadsSnapshot, name: string): Men
       label: `Run thread ${name}`,
       hint: 'The thread runs one line. Then you choose again.',
       disabled: phase !== 'ready',
+      isPrimary: true,
+      action: { do: 'run', node: name },
       run: () => runNextLineOfThread(name),
     },
     {
       label: 'Kill thread',
       hint: 'The thread stops and never releases its locks',
       disabled: phase === 'done' || phase === 'killed',
+      isPrimary: true,
+      action: { do: 'crash', node: name },
       run: () => performBetweenLines({ do: 'crash', node: name }),
     },
   ]

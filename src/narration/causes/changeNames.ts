@@ -42,6 +42,7 @@ const ACTION_NOUNS: PhraseTable = {
   submit: 'the new tasks of',
   accept: 'the offer acceptance of',
   decline: 'the declined offer of',
+  addWorker: 'the addition of',
   addAgent: 'the addition of',
   addFramework: 'the addition of',
   removeAgent: 'the removal of',

@@ -76,9 +76,16 @@ export function* removeChanges(
     .map(([index, action]) => [index, withStepOfMessageAction(run, action, index, firstShiftedStep)] as const)
   const isShifted = ({ at_step }: ScenarioAction) => at_step !== undefined && at_step >= firstShiftedStep - 1
   const placed = new Map(kept.filter(([, action]) => !isShifted(action)))
+  const listPlaced = () =>
+    inOrderOfTime(
+      kept.flatMap(([index]) => {
+        const action = placed.get(index)
+        return action ? { index, action } : []
+      }),
+    )
   const withPlacedActions = (): Scenario => ({
     ...source,
-    actions: kept.flatMap(([index]) => placed.get(index) ?? []),
+    actions: listPlaced().map(({ action }) => action),
     // The author's headlines and expectations were written for the full run.
     expect: [],
     ...(source.beats && { changed_at_step: Math.min(source.changed_at_step ?? Infinity, firstShiftedStep) }),
@@ -99,7 +106,19 @@ export function* removeChanges(
     waiting.unshift(...overtaken)
     earliest = step + 1
   }
-  return { scenario: withPlacedActions(), actionIds: kept.flatMap(([index]) => (placed.has(index) ? index : [])) }
+  return { scenario: withPlacedActions(), actionIds: listPlaced().map(({ index }) => index) }
+}
+
+/** Scripted actions run in list order, so a fault that `placeAtTime` has made scripted must precede the later ones. */
+function inOrderOfTime<Entry extends { readonly action: ScenarioAction }>(entries: readonly Entry[]): Entry[] {
+  const scriptedTimeOf = ({ action }: Entry) => (action.at_step === undefined ? action.at_ms : undefined)
+  const ordered: Entry[] = []
+  for (const entry of entries) {
+    const at_ms = scriptedTimeOf(entry) ?? Infinity
+    const later = ordered.findIndex((other) => (scriptedTimeOf(other) ?? 0) > at_ms)
+    ordered.splice(later < 0 ? ordered.length : later, 0, entry)
+  }
+  return ordered
 }
 
 /**

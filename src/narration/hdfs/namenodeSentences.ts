@@ -112,6 +112,8 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
     explanation`The ${namenode} ${changedValueInSentence('checks the datanodes’ block lists')} to find lost replicas and unfinished files`,
   datanodeHeartbeatReceived: ({ datanode }) =>
     explanation`The ${namenode} receives a heartbeat from datanode ${nodeInSentence(datanode)}`,
+  datanodeRegistered: ({ datanode }) =>
+    explanation`The ${namenode} ${changedValueInSentence(`registers datanode ${datanode}`)}, which can now receive new replicas`,
   datanodeMarkedAlive: ({ datanode }) => ({
     line: 'watch.back',
     value: datanode,

@@ -168,10 +168,10 @@ export const jobMasterSentences: SentencesByFactKind<JobMasterFact> = {
     line: 'tick.ping',
     ...(!hasLostAssignments && explanation`The ${master} receives a heartbeat from worker ${nodeInSentence(worker)}`),
   }),
-  workerRegistered: ({ worker }) => ({
+  workerRegistered: ({ worker, isNew }) => ({
     line: 'tick.ping',
     value: worker,
-    says: say`The ${master} ${changedValueInSentence(`registers worker ${worker}`)} as alive`,
+    says: say`The ${master} ${changedValueInSentence(`registers ${isNew ? 'the new ' : ''}worker ${worker}`)}${isNew ? '' : ' as alive'}`,
     sends: say`confirms the registration`,
   }),
   workerTimedOut: ({ worker }) => ({

@@ -48,11 +48,18 @@ export const jobWorkerSentences: SentencesByFactKind<JobWorkerFact> = {
   }),
   timedOutWaitingForPing: (_, self) => explanation`${theWorker(self)} times out waiting for a ping from the ${master}`,
   registrationSent: () => ({ line: 'ping.register', sends: say`registers with the ${master}` }),
-  registrationConfirmed: ({ wasMarkedDead }, self) => ({
+  registrationConfirmed: ({ wasMarkedDead, isNew }, self) => ({
     says: wasMarkedDead
       ? say`${theWorker(self)} learns that the master had marked it dead, so it ${changedValueInSentence('discards its tasks')}`
-      : say`${theWorker(self)} learns that it is registered with the ${master} again`,
+      : say`${theWorker(self)} learns that it is registered with the ${master}${isNew ? '' : ' again'}`,
   }),
+  workerAdded: ({ rack, isHdfsOnly }, self) =>
+    isHdfsOnly
+      ? {
+          says: say`Datanode ${nodeInSentence(self)} ${changedValueInSentence('starts with an empty disk')} in ${rack}`,
+          sends: say`registers with the namenode`,
+        }
+      : explanation`${theWorker(self)} ${changedValueInSentence('starts with an empty disk')}`,
   workerRecovered: ({ isHdfsOnly }, self) => ({
     says: isHdfsOnly
       ? say`Datanode ${nodeInSentence(self)} ${changedValueInSentence('recovers')}, and its blocks are still on its disk`

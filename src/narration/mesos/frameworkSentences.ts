@@ -88,6 +88,7 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
     says: say`You chose no tasks, so framework ${nodeInSentence(self)} launches nothing`,
     sends: say`declines the offer`,
   }),
+  answerPrepared: (_, self) => ({ says: say`${subject(self)} will send your answer as soon as the offer arrives` }),
   noOfferToAnswer: (_, self) => ({ says: say`${subject(self)} has no open offer to answer` }),
   offerDiscarded({ requeued, abandoned }, self, world) {
     const discards =

@@ -86,7 +86,7 @@ function findResultOfLastRequest({ run }: TestedRun, values: readonly TellableVa
 
 /** Returns the wordings of one value, from the most complete to the shortest. */
 function stateValue(protocol: AnyProtocol, tested: TestedRun, value: TellableValue) {
-  const causes = findCauses(tested, value)
+  const causes = value.namesItsCause ? [] : findCauses(tested, value)
   const explanation = value.explain(causes)
   const { mechanism, lostMessage } = explanation
   const outcome = (value.isBad ? wrongValueInSentence : changedValueInSentence)(explanation.outcome)

@@ -1,3 +1,4 @@
+import { isMessageAction } from '../../engine/run/commonActions.ts'
 import { withoutGuessedSubjects } from '../../engine/scenario/guessedSubjects.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { haveSameJsonText } from '../../engine/text/canonical.ts'
@@ -132,9 +133,13 @@ function formatChange({ now, before }: ParameterChange): string {
 export function producesSameRun(scenario: Scenario, original: Scenario): boolean {
   return (
     serializeRunParameters(scenario) === serializeRunParameters(original) &&
-    scenario.actions.map(serializeScenarioAction).join() === original.actions.map(serializeScenarioAction).join()
+    scenario.actions.map(serializeScenarioAction).join() === original.actions.map(serializeScenarioAction).join() &&
+    // With the same settings, the messages have the same IDs, so a fault on another ID hits another message.
+    haveSameJsonText(listHitMessages(scenario), listHitMessages(original))
   )
 }
+
+const listHitMessages = ({ actions }: Scenario) => actions.filter(isMessageAction).map(({ message }) => message)
 
 type KeySteps = Scenario['beats']
 

@@ -57,8 +57,16 @@ export function createFinishedRun(
   }
 }
 
-/** Each lab has a scenario `LAB-new`, from which users build their own runs. */
-export const isBlankScenarioName = (name: string | undefined): boolean => /^[a-z]+-new$/.test(name ?? '')
+/** Whether the name is that of a system that "Build your own" opens. */
+export const isBuildScenarioName = (name: string | undefined): boolean => name?.endsWith('-build') ?? false
+
+/** Whether users build their own runs from this scenario, which is therefore no original run. Each lab has `LAB-new`. */
+export const isBlankScenarioName = (name: string | undefined): boolean =>
+  /^[a-z]+-new$/.test(name ?? '') || isBuildScenarioName(name)
+
+/** Whether the user has built the run action by action in "Build your own". */
+export const isBuiltByUser = ({ changes, scenario }: Pick<FinishedRun, 'changes' | 'scenario'>): boolean =>
+  changes.length > 0 && isBuildScenarioName(scenario.basedOn)
 
 const shortenedLessons = new WeakMap<Scenario, Scenario>()
 

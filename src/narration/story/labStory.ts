@@ -80,6 +80,8 @@ export interface StoryValue<Run = FinishedRun> extends OutcomeValue {
    * @param causes the changes that have altered this value. Empty if there are none, or if the run was not repeated.
    */
   explain?(causes: readonly Cause<Run>[]): ValueExplanation
+  /** Set if the explanation is about one action and names it. The conclusion then blames no earlier change. */
+  readonly namesItsCause?: boolean
 }
 
 /**

@@ -142,6 +142,10 @@ export const chordConfigSchema = strictObjectSchema({
     maintenance,
     'manual',
   ),
+  autoRepair: optionalField(
+    'If true, the nodes with outdated pointers or fingers run maintenance after each join, leave, crash and recovery.',
+    v.boolean(),
+  ),
 })
 
 const node = withDescription('The node that performs the action.', dhtIdSchema)

@@ -17,6 +17,7 @@ import {
 import { buildDhtRunResult, type DhtLookupResult } from '../dht/lookupResults.ts'
 import { createDhtPreconditionChecks } from '../dht/preconditions.ts'
 import type { CrashOrRecoverAllAction } from '../dht/schema.ts'
+import { repairRingAfterChange } from './autoRepair.ts'
 import { chordProperties } from './checks/properties.ts'
 import { ChordRingTopology } from './checks/ringTopology.ts'
 import type { ChordAction, ChordScenario } from './config.ts'
@@ -52,7 +53,7 @@ const MODES = { recursive: 'recursive lookups', iterative: 'iterative lookups' }
 /** Returns a short description of each Chord parameter that a user can set. */
 function describeChordParameters(scenario: ChordScenario): Record<string, string> {
   const { bits, variant, routing, mode, successors, replicas, fingerRule, firstFinger } = chordSettingsOf(scenario)
-  const { virtualNodes } = scenario.config
+  const { virtualNodes, autoRepair } = scenario.config
   return {
     bits: `m = ${bits}`,
     variant: VARIANTS[variant],
@@ -60,6 +61,7 @@ function describeChordParameters(scenario: ChordScenario): Record<string, string
     fingerRule: FINGER_RULES[fingerRule],
     firstFinger: `fingers numbered from ${firstFinger}`,
     mode: MODES[mode],
+    autoRepair: autoRepair ? 'automatic repair' : 'no automatic repair',
     successors: `${formatCount(successors, 'successor')} per node`,
     replicas: `${formatCount(replicas, 'replica')} per key`,
     virtualNodes: `${virtualNodes} virtual ${virtualNodes === 1 ? 'node' : 'nodes'} per machine`,
@@ -136,7 +138,10 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
       if (chordSettingsOf(scenario).periods === undefined) return
       for (const node of world.addresses) yield createCommandInstruction(node, { do: 'start' })
     },
-    followUp: (action, world, scenario) => stabilizeAfterJoin(action, world, scenario.config),
+    *followUp(action, world, { config }) {
+      yield* stabilizeAfterJoin(action, world, config)
+      yield* repairRingAfterChange(action, world, config)
+    },
     ...createDhtPreconditionChecks<ChordState>((n) => n.successor !== null, 'ring'),
   },
   checking: {

@@ -9,11 +9,11 @@ import { proceduresToRebuildList } from './settings.ts'
 type Instructions = Generator<KernelInstruction<ChordCommand>, void>
 
 /**
- * Completes a join with `"stabilize": true`. The new node stabilizes, and then each node whose successor list must
- * include it. A lost message is not sent again, so the join then stays unfinished.
+ * Completes a join with `"stabilize": true` or `autoRepair`. The new node stabilizes, and then each node whose successor
+ * list must include it. A lost message is not sent again, so the join then stays unfinished.
  */
 export function* stabilizeAfterJoin(action: ChordAction, world: World<ChordState>, config: ChordConfig): Instructions {
-  if (action.do !== 'join' || !action.stabilize) return
+  if (action.do !== 'join' || !(action.stabilize || config.autoRepair)) return
   const successorOf = (id: DhtId) => world.state(id)?.successor ?? null
   const members = liveDhtNodes(world).filter((id) => successorOf(id) !== null)
   const position = members.indexOf(action.node)

@@ -44,6 +44,7 @@ export type NamenodeFact = FactUnionFromTable<{
 
   maintenanceStarted: FactWithoutFields
   datanodeHeartbeatReceived: { datanode: string }
+  datanodeRegistered: { datanode: string; rack: string }
   datanodeMarkedAlive: { datanode: string; isMaintaining: boolean }
   datanodesMarkedDead: { datanodes: readonly string[]; missed: number; isMaintaining: boolean }
   datanodesChecked: FactWithoutFields

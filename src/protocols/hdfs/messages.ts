@@ -1,5 +1,6 @@
 import type { FactWithoutFields } from '../../engine/kernel/fact.ts'
 import type { Address, OperationId, TimerId } from '../../engine/kernel/role.ts'
+import type { WorkerHardware } from '../mapreduce/state.ts'
 import { formatTruncatedList } from '../mapreduce/text/phrases.ts'
 import type { UnionByKind } from '../unionByKind.ts'
 import type { HdfsFailure } from './failures.ts'
@@ -100,6 +101,8 @@ type FileAndBlockMessage = UnionByKind<{
   heartbeat: {
     blocks?: readonly BlockId[]
     isBack?: true
+    /** Registers an added datanode. Every heartbeat repeats it, because the first may be lost. */
+    hardware?: WorkerHardware
     /** Set if no ping has prompted the heartbeat, so that it does not shift the names of the other heartbeats. */
     stableName?: 'unpromptedHeartbeat'
     /** Set if the datanode omits the block report, because it stores part of a file with very many blocks. */

@@ -116,6 +116,9 @@ const costs = strictObjectSchema({
   task_start_s: optionalField('The time to start a task, in seconds.', numberSchema(0, 1000), 1),
 })
 
+/** The scheduler plans once more for each chosen worker, to find the master’s own choice. */
+const MAX_CHOSEN_WORKERS = 50
+
 const bytes = integerSchema(1, 2 ** 30)
 
 export const mapReduceConfigSchema = strictObjectSchema({
@@ -167,6 +170,25 @@ export const mapReduceConfigSchema = strictObjectSchema({
     'The number of slots of every worker. It replaces `workers[].slots`.',
     integerSchema(1, MAPREDUCE_LIMITS.slots),
   ),
+  map_workers: optionalField(
+    'Workers that you choose for map tasks of the first job, in place of the master. A task waits for a free slot on its worker. The master still places retries, backups, and tasks whose worker is unknown or marked dead.',
+    v.pipe(
+      v.array(
+        strictObjectSchema({
+          task: withDescription(
+            'The number of the map task, starting at 0.',
+            integerSchema(0, MAPREDUCE_LIMITS.splits - 1),
+          ),
+          worker: withDescription('The name of the worker.', workerName),
+          after_actions: optionalField(
+            'The number of actions, not counting `advance`, that the scenario had when you chose the worker. It does not affect the run. The conclusion is about your choice until you add another action.',
+            integerSchema(0, 1_000_000),
+          ),
+        }),
+      ),
+      v.maxLength(MAX_CHOSEN_WORKERS, `at most ${MAX_CHOSEN_WORKERS} map tasks`),
+    ),
+  ),
   slowstart: optionalField(
     'The fraction of map tasks that must finish before the reducers start to fetch map output. With 1, they wait for all map tasks.',
     numberSchema(0, 1),
@@ -203,6 +225,14 @@ const ownActions = [
     'resubmit',
     'The client runs a failed job again. If the client does not know whether the job failed, it first asks the master. If a crash prevented the client from submitting the job, it submits the job now.',
     {},
+  ),
+  defineActionSchema(
+    'addWorker',
+    'Adds a worker with its datanode. It registers with the master and the namenode. It has the slots and the disk size of the last worker in `workers`, and its disk is empty.',
+    {
+      node: optionalField('The name of the new worker. Defaults to the next free name, such as w5.', workerName),
+      rack: optionalField('The rack of the new worker. Defaults to the rack of the last worker in `workers`.', name),
+    },
   ),
   defineActionSchema('slow', 'Changes the speed of a worker. Work that has already started is not affected.', {
     node,

@@ -70,7 +70,7 @@ export type JobMasterFact = FactUnionFromTable<{
   workersPinged: { count: number }
   pingsStopped: FactWithoutFields
   workerHeartbeatReceived: Worker & { hasLostAssignments: boolean }
-  workerRegistered: Worker
+  workerRegistered: Worker & { isNew: boolean }
   workerTimedOut: Worker & { missed: number }
   workerRestartDetected: Worker
 }>
@@ -79,7 +79,8 @@ export type JobWorkerFact = FactUnionFromTable<{
   pingAnswered: FactWithoutFields
   timedOutWaitingForPing: FactWithoutFields
   registrationSent: FactWithoutFields
-  registrationConfirmed: { wasMarkedDead: boolean }
+  registrationConfirmed: { wasMarkedDead: boolean; isNew: boolean }
+  workerAdded: { rack: string; isHdfsOnly: boolean }
   workerRecovered: { isHdfsOnly: boolean }
   /** `from` and `to` are the old and the new slowdown factor. A factor of 1 is normal speed. */
   speedChanged: { from: number; to: number }

@@ -8,6 +8,8 @@ export const mapReduceFieldLabels: FieldLabels = {
   tick: 'heartbeat round number',
   heard: 'round number of the last heartbeat received',
   epoch: 'restart count',
+  masterChoice: 'the master’s own choice',
+  hardware: 'rack, slots and disk size',
   id: 'ID',
   chain: 'job chain',
   jobCount: 'number of jobs',

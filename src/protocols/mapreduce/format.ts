@@ -21,6 +21,7 @@ import {
 } from '../formatChecks.ts'
 import { isLargeFileWrite, validateLargeFiles, WHY_JOB_CANNOT_READ_LARGE_FILE } from '../hdfs/validateLargeFiles.ts'
 import { builtInTextPathsOf } from '../textInput.ts'
+import { nextWorkerName } from './addWorker.ts'
 import { plannedJobsOf, userDefinedJobsOf } from './chain/jobs.ts'
 import { validateJobChainLimits } from './chain/limits.ts'
 import type { MapReduceAction, MapReduceScenario } from './config.ts'
@@ -221,9 +222,15 @@ function typicalLatency(latency: LatencyDistribution): number {
 /** Reports invalid actions, such as unknown node names, a second submit, or a submit without input. */
 function validateActions(document: Fields, config: Sizes, isValid: IsValidAtPath): ValidationError[] {
   const workers = namesOfItems(workerConfigsOf(config))
+  const actions = actionsAcceptedBySchema<MapReduceAction>(document, isValid)
+  for (const { action } of actions) {
+    if (action.do !== 'addWorker') continue
+    const name = action.node ?? nextWorkerName(workers)
+    if (!workers.includes(name)) workers.push(name)
+  }
   const nodes = [MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE, ...workers]
   let submitted = false
-  return actionsAcceptedBySchema<MapReduceAction>(document, isValid).flatMap(({ action, path }) => {
+  return actions.flatMap(({ action, path }) => {
     const errors: ValidationError[] = []
     if (action.do === 'submit') {
       if (submitted) errors.push(createExpectedGotError([...path, 'do'], 'at most one submit action', 'submit'))

@@ -8,6 +8,7 @@ import { prerecordedOutputFileContents, prerecordedOutputLines } from './recorde
 import { prerecordedJobsOf } from './recorded/schema.ts'
 import { inputModeOfMapFunction } from './settings.ts'
 import {
+  createTrackedWorker,
   MAPREDUCE_CLIENT,
   MAPREDUCE_MASTER,
   type MapReduceClientState,
@@ -27,7 +28,7 @@ export function mapReduceInitialNodes(config: MapReduceConfig, texts: Scenario['
     [MAPREDUCE_CLIENT, clientState(config, texts)],
     [MAPREDUCE_MASTER, masterState(workers)],
     [NAMENODE, createInitialNamenodeState(config)],
-    ...workers.map((worker): [Address, MapReduceState] => [worker.name, workerState(worker)]),
+    ...workers.map((worker): [Address, MapReduceState] => [worker.name, createWorkerState(worker)]),
   ]
 }
 
@@ -58,12 +59,7 @@ function clientState(config: MapReduceConfig, texts: Scenario['files']): MapRedu
 function masterState(workers: readonly MapReduceWorkerConfig[]): MapReduceMasterState {
   return {
     role: 'master',
-    workers: Object.fromEntries(
-      workers.map(({ name, rack, slots }) => [
-        name,
-        { rack, slots, alive: true, epoch: 0, heard: 0, maps: [], reduces: [] },
-      ]),
-    ),
+    workers: Object.fromEntries(workers.map((worker) => [worker.name, createTrackedWorker(worker)])),
     job: null,
   }
 }
@@ -92,7 +88,10 @@ export function createInitialNamenodeState(config: MapReduceConfig): NamenodeSta
   }
 }
 
-function workerState({ rack, speed }: MapReduceWorkerConfig): MapReduceWorkerState {
+export function createWorkerState({
+  rack,
+  speed,
+}: Pick<MapReduceWorkerConfig, 'rack' | 'speed'>): MapReduceWorkerState {
   return {
     role: 'worker',
     rack,

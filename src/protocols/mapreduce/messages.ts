@@ -9,6 +9,7 @@ import type {
   MapTaskReport,
   ReduceTaskReport,
   TaskAttemptId,
+  WorkerHardware,
 } from './state.ts'
 import type { JobFailure } from './text/failures.ts'
 import { formatPartitionPreview } from './text/phrases.ts'
@@ -52,8 +53,8 @@ type UntaggedJobMessage = UnionByKind<{
       readonly copied: boolean
     }[]
   }
-  /** Worker to master: sent after the worker has recovered, or if it has received no pings. */
-  register: { epoch: number }
+  /** Worker to master: sent after the worker has started or recovered, or if it has received no pings. */
+  register: { epoch: number; hardware?: WorkerHardware }
   /**
    * The reply to `register`. If `forget` is true, the master had marked the worker dead, so the worker must discard its
    * tasks. If `pings` is true, a job is running, so the worker should expect pings.
@@ -130,6 +131,8 @@ export type MapReduceCommand =
   | { readonly do: 'submit' }
   /** To the client: run the failed job again. */
   | { readonly do: 'resubmit' }
+  /** To a new worker: start and register. */
+  | { readonly do: 'start'; readonly hardware: WorkerHardware }
   /** To a worker: change its speed. */
   | { readonly do: 'slow'; readonly factor: number }
   | HdfsUserCommand

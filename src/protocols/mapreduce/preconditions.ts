@@ -3,6 +3,7 @@ import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { findLeasedFile } from '../hdfs/namenode/writeLeases.ts'
 import { errorIfTooManyBlocksForBrowser, isLargeFileWrite } from '../hdfs/validateLargeFiles.ts'
+import { findReasonAgainstNewWorker } from './addWorker.ts'
 import { mapReduceClusterOf } from './cluster.ts'
 import type { MapReduceActionInput, MapReduceConfig } from './config.ts'
 import type { MapReduceOperation } from './messages.ts'
@@ -23,6 +24,10 @@ export function mapReducePreconditionErrors(
       return errorWith('Only a failed job can be run again.')
     }
     return []
+  }
+  if (action.do === 'addWorker') {
+    const reason = findReasonAgainstNewWorker(action, world)
+    return reason === undefined ? [] : errorWith(reason)
   }
   if (action.do === 'rebalance') {
     return isNodeUp(world, NAMENODE) ? [] : errorWith('The namenode is down.')

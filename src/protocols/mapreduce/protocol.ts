@@ -19,6 +19,7 @@ import {
   shouldWaitForBlockMaintenance,
 } from '../hdfs/namenode/onDemandMaintenance.ts'
 import { errorIfTooManyBlocksForBrowser } from '../hdfs/validateLargeFiles.ts'
+import { addWorkerInstructions } from './addWorker.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
 import { createJobChainMasterRole, createJobChainWorkerRole } from './chain/roles.ts'
 import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
@@ -27,7 +28,7 @@ import { type MapReduceAction, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
 import { mapReduceFieldLabels } from './fieldLabels.ts'
 import { mapReduceScenarioFormat } from './format.ts'
-import { mapReduceInitialNodes } from './initialNodes.ts'
+import { createWorkerState, mapReduceInitialNodes } from './initialNodes.ts'
 import {
   HDFS_PSEUDOCODE,
   MAP_ONLY_JOB_PSEUDOCODE,
@@ -54,6 +55,7 @@ import { mapReduceMasterRole } from './roles/master.ts'
 import { mapReduceWorkerRole } from './roles/workerRole.ts'
 import { fileDataBytesInMessage, type MapReduceRole, mapReduceSettingsOf, settingsOfEachJob } from './settings.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from './state.ts'
+import { formatTruncatedList } from './text/phrases.ts'
 
 const PARTITIONERS = {
   hash: 'partitioning by String hash',
@@ -76,6 +78,9 @@ function describeMapReduceParameters({ config, files }: MapReduceScenario): Reco
     workers: formatCount(workerConfigsOf(job).length, 'worker'),
     racks: formatCount(new Set(workerConfigsOf(job).map(({ rack }) => rack)).size, 'rack'),
     slots: `${new Set(slots).size > 1 ? 'up to ' : ''}${formatCount(Math.max(...slots), 'slot')} per worker`,
+    placement: job.map_workers?.length
+      ? formatTruncatedList(job.map_workers.map(({ task, worker }) => `map task ${task} on ${worker}`))
+      : 'the master’s placement',
     combiner: job.combiner ? 'a combiner' : 'no combiner',
     partitioner: PARTITIONERS[job.partitioner],
     speculative: job.speculative ? 'backup tasks' : 'no backup tasks',
@@ -132,7 +137,12 @@ export const mapReduceProtocol: MapReduceProtocol = {
     const workerRole = (jobs ? createJobChainWorkerRole(jobs) : mapReduceWorkerRole(settings)) as AnyRole
     return {
       role: (address: Address) => roles[address] ?? workerRole,
-      spawn: () => undefined,
+      spawn(address, command) {
+        if (command.do !== 'start') return undefined
+        const { hardware } = command
+        settings.racks.set(address, hardware.rack)
+        return { ...createWorkerState({ rack: hardware.rack, speed: 1 }), hardware: { ...hardware } }
+      },
       transit: settings.transit,
       // A run can end while background messages, such as regular heartbeats, are in flight. The first heartbeat after a
       // recovery (`isBack`) is not a background message, because the namenode must receive it.
@@ -143,11 +153,13 @@ export const mapReduceProtocol: MapReduceProtocol = {
     }
   },
   initialNodes: (scenario) => mapReduceInitialNodes(scenario.config, scenario.files),
-  instructions: (action) => {
+  instructions: (action, world, { config }) => {
     switch (action.do) {
       case 'submit':
       case 'resubmit':
         return [createCommandInstruction(MAPREDUCE_CLIENT, { do: action.do })]
+      case 'addWorker':
+        return addWorkerInstructions(action, world, config)
       case 'slow':
         return [createCommandInstruction(action.node, { do: 'slow', factor: action.factor })]
       case 'read': {

@@ -26,6 +26,8 @@ export interface MapReduceSettings {
   readonly fileCount: number
   readonly blockBytes: number
   readonly splitBytes: number
+  /** The workers that the user has chosen, by map task. */
+  readonly chosenWorkers: ReadonlyMap<number, string>
   readonly slowstart: number
   readonly speculative: boolean
   readonly heartbeat_us: Microseconds
@@ -41,6 +43,8 @@ export interface MapReduceSettings {
   reduceTime(bytes: number, speed: number): Microseconds
   /** Returns the transit time of a message: the network delay plus the time to transfer its data at `net_mb_s`. */
   transit(message: MapReduceMessage, network: MessageDelayGenerator, from: Address, to: Address): Microseconds
+  /** The network's topology: the rack of each worker. A worker that is added during the run must be entered here. */
+  readonly racks: Map<Address, string>
   readonly isHdfsOnly: boolean
   /**
    * Whether block reports and re-replication are active from the start of the run. For a job in the MapReduce lab this
@@ -114,6 +118,7 @@ export function mapReduceSettingsOf(
     fileCount: jobs[job - 2]?.outputFiles ?? jobs[job - 2]?.reducers ?? countInputFiles(config),
     blockBytes: config.block_bytes,
     splitBytes: splitBytes ?? config.split_bytes ?? config.block_bytes,
+    chosenWorkers: new Map(job === 1 ? config.map_workers?.map(({ task, worker }) => [task, worker]) : []),
     slowstart: config.slowstart,
     speculative: config.speculative,
     heartbeat_us: secondsToMicroseconds(config.heartbeat_s),
@@ -137,6 +142,7 @@ export function mapReduceSettingsOf(
       const isMove = message.kind === 'replica' && message.moves === true
       return delay_us + (isMove ? blockMoveTime(bytes) : transfer_us(bytes))
     },
+    racks,
     isHdfsOnly: hdfsAlone,
     keepsBlocks: hdfsAlone,
     forgetsLocations: hdfsAlone && config.forgets_locations === true,

@@ -160,6 +160,16 @@ export interface TrackedWorker {
   reduces: TaskAttemptId[]
 }
 
+export const createTrackedWorker = ({ rack, slots }: WorkerHardware): TrackedWorker => ({
+  rack,
+  slots,
+  alive: true,
+  epoch: 0,
+  heard: 0,
+  maps: [],
+  reduces: [],
+})
+
 export interface MapReduceJob {
   /** In the `splitting` phase, the master is waiting for the input's block locations from the namenode. */
   phase: 'splitting' | 'running' | 'done' | 'failed'
@@ -253,6 +263,8 @@ export interface TrackedTaskAttempt {
   readonly locality: DataLocality | null
   /** Whether the attempt is a backup for a straggler (section 3.6). */
   readonly backup: boolean
+  /** Present if the user chose the worker: the master’s own choice, or null if it would have let the task wait. */
+  readonly masterChoice?: string | null
   /** The operation whose `invoked_us` and `returned_us` are the times at which the attempt began and ended. */
   readonly operation: OperationId
   readonly startedTick: number
@@ -292,9 +304,19 @@ export interface ReduceTaskReport {
 
 // ---- A worker: one node that runs tasks (Hadoop's tasktracker) and stores blocks (a datanode)
 
+/** The description that an added worker gives of itself. The master and the namenode know the others from the start. */
+export interface WorkerHardware {
+  readonly rack: string
+  readonly slots: number
+  /** The disk capacity in bytes. Absent if it is unlimited. */
+  readonly disk?: number
+}
+
 export interface MapReduceWorkerState extends HdfsClientState, DatanodeAppendState {
   role: 'worker'
   readonly rack: string
+  /** Present if the worker was added during the run. */
+  readonly hardware?: WorkerHardware
   /** The relative speed: 1 matches the scenario's `costs`, and 2 is twice as fast. */
   readonly speed: number
   /** The slowdown factor set by the `slow` action; 1 is normal speed. It affects only work that starts afterward. */

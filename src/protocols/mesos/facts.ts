@@ -152,6 +152,7 @@ export type MesosFrameworkFact = FactUnionFromTable<{
   /** `agents` is null if the user declined the whole offer. */
   declinedByUser: { agents: Names | null }
   noTasksChosen: FactWithoutFields
+  answerPrepared: FactWithoutFields
   noOfferToAnswer: FactWithoutFields
   offerDiscarded: { requeued: Names; abandoned: Names }
   conflictReceived: { requeued: Names }

@@ -14,14 +14,8 @@ import {
   shallowCopyEach,
   type TaskLaunch,
   type TerminalTaskState,
+  type UserRequestedTaskLaunch,
 } from './state.ts'
-
-/** A task launch that the user requests. The resource amounts are optional if the task is already queued. */
-export interface UserRequestedTaskLaunch extends Partial<Resources> {
-  readonly task: string
-  readonly agent: string
-  readonly duration_us: Microseconds | null
-}
 
 /** The status of a task attempt, as reported by an agent or the master. */
 export interface TaskStatusUpdate extends MesosTaskAttempt {
@@ -184,7 +178,7 @@ export type MesosCommand = TaggedUnion<
     removeFramework: { framework: string }
     // Commands for a framework
     submit: { tasks: readonly MesosTaskSpec[] }
-    accept: { launches: readonly UserRequestedTaskLaunch[]; refuse_us: Microseconds | null }
+    accept: { launches: readonly UserRequestedTaskLaunch[]; refuse_us: Microseconds | null; isOnArrival?: boolean }
     decline: { agents: readonly string[] | null; refuse_us: Microseconds | null }
     revive: FactWithoutFields
     suppress: FactWithoutFields

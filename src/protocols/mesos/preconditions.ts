@@ -1,6 +1,7 @@
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
+import { listAnswerableOffers } from './answerableOffers.ts'
 import { isMesosLeaderUp } from './leader.ts'
 import {
   addResources,
@@ -14,7 +15,7 @@ import {
 import type { MesosAction } from './scenario/config.ts'
 import { parseMesosAction } from './scenario/parseAction.ts'
 import { toMesosTaskSpecs } from './scenario/specs.ts'
-import { type FrameworkState, findTaskRunningOnAgent, type MesosNodeState } from './state.ts'
+import { type FrameworkState, findTaskRunningOnAgent, type MesosNodeState, type ReceivedOffer } from './state.ts'
 import { hasLiveMesosNodeWhere, type MesosWorld } from './world.ts'
 
 const preconditionError = (text: string): ValidationError[] => [{ path: '', text }]
@@ -94,8 +95,10 @@ function checkFrameworkAction(action: MesosFrameworkAction, world: MesosWorld): 
     )
   }
   if (action.do !== 'accept' && action.do !== 'decline') return []
-  if (state.offers.length === 0) return preconditionError(`${action.framework} has no open offer at this step.`)
-  if (action.do === 'accept') return checkLaunches(action, state)
+  const isOnArrival = action.do === 'accept' && action.on_arrival
+  const offers = isOnArrival ? listAnswerableOffers(world, action.framework) : state.offers
+  if (offers.length === 0) return preconditionError(`${action.framework} has no open offer at this step.`)
+  if (action.do === 'accept') return checkLaunches(action, state, offers)
   const offered = sumOfferedResourcesByAgent(state.offers)
   const notOffered = action.agents?.find((agent) => !offered.has(agent))
   return errorUnless(notOffered === undefined, `Agent ${notOffered} is not included in any open offer.`)
@@ -108,8 +111,9 @@ function checkFrameworkAction(action: MesosFrameworkAction, world: MesosWorld): 
 function checkLaunches(
   { framework, launches }: Extract<MesosAction, { do: 'accept' }>,
   state: FrameworkState,
+  offers: readonly ReceivedOffer[],
 ): ValidationError[] {
-  const left = sumOfferedResourcesByAgent(state.offers)
+  const left = sumOfferedResourcesByAgent(offers)
   const demands = new Map<string, Resources>()
   const named = new Set<string>()
   for (const { task, agent, ...given } of launches) {

@@ -65,6 +65,12 @@ function describeMesosParameters({ config }: MesosScenario): Record<string, stri
     interval: `offers every ${allocation_interval_s} s`,
     ...Object.fromEntries(frameworks.map(({ name, policy }) => [`frameworks/${name}`, `${name} ${POLICIES[policy]}`])),
     ...Object.fromEntries(
+      frameworks.map(({ name, tasks }) => [
+        `frameworks/${name}/sizes`,
+        `${name} with ${tasks.length > 0 ? `tasks of ${distinctItems(tasks.map(formatResourcesInWords)).join(' or ')}` : 'no tasks'}`,
+      ]),
+    ),
+    ...Object.fromEntries(
       quota.map(({ role, cpus = 0, mem_gb = 0 }) => [
         `quota ${role}`,
         `${formatResourcesInWords({ cpus, mem_gb })} reserved for ${role}`,
@@ -214,7 +220,7 @@ function frameworkInstructions(action: MesosFrameworkAction, world: MesosWorld):
         ...launch,
         duration_us: secondsToMicrosecondsOrNull(duration_s),
       }))
-      return toFramework({ do: 'accept', launches, refuse_us })
+      return toFramework({ do: 'accept', launches, refuse_us, ...(action.on_arrival && { isOnArrival: true }) })
     }
     case 'configure':
       return toFramework({ do: 'configure', refuse_us, suppresses: action.suppresses ?? null })
@@ -239,7 +245,7 @@ function hasTarget(action: MesosAction, world: MesosWorld): boolean {
     entry !== undefined && entry.state !== 'removed'
   switch (action.do) {
     case 'accept':
-      return offeredAgents(action.framework, world).length > 0
+      return action.on_arrival === true || offeredAgents(action.framework, world).length > 0
     case 'decline':
       return offeredAgents(action.framework, world).some((agent) => action.agents?.includes(agent) ?? true)
     case 'removeAgent':

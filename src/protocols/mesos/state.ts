@@ -143,6 +143,12 @@ export interface FrameworkState extends FrameworkInfo {
   refuse_us: Microseconds
   /** Whether the framework suppresses offers while it has no waiting tasks. */
   suppresses: boolean
+  /** Whether a `manual` framework answers offers by itself while it has no waiting tasks. */
+  declinesWhenIdle?: boolean
+  /** The user's answer to the next offer that arrives. */
+  nextAnswer?: { readonly launches: readonly UserRequestedTaskLaunch[]; readonly refuse_us: Microseconds | null } | null
+  /** The latest offer that `nextAnswer` answered. */
+  offerAnsweredByUser?: number
   /** Maximum number of launches per offer. Null means as many as fit. */
   tasksPerOffer: number | null
   /** The master that this framework considers the leader. `epoch` is that leader's election number. */
@@ -440,3 +446,10 @@ export function pushAndDropOldest<T>(list: T[], item: T, length: number): void {
 
 /** Copies a list of flat objects, because a message must not share objects with a node's state. */
 export const shallowCopyEach = <T extends object>(items: readonly T[]): T[] => items.map((item) => ({ ...item }))
+
+/** A task launch that the user requests. The resource amounts are optional if the task is already queued. */
+export interface UserRequestedTaskLaunch extends Partial<Resources> {
+  readonly task: string
+  readonly agent: string
+  readonly duration_us: Microseconds | null
+}

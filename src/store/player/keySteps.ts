@@ -12,6 +12,7 @@ import { conclusionOf, experimentResults } from '../session/conclusionOf.ts'
 import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { firstStepChangedByUser, NO_CHANGED_STEP } from '../session/firstStepChangedByUser.ts'
 import type { LoadedRun } from '../session/openRun.ts'
+import { isOwnSystem } from '../session/ownSystem.ts'
 import { type LectureKeySteps, lectureKeyStepsOf } from './lectureKeySteps.ts'
 
 /** A run with more steps than this opens in Key steps mode. */
@@ -42,7 +43,7 @@ export function hasKeySteps(opened: LoadedRun): boolean {
   if (lectureKeyStepsOf(opened) !== undefined) return true
   const { scenario, source, branch, length } = opened
   // A short built-in scenario without key steps waits for the user to act, so it has no story yet.
-  const isUsersRun = (source.builtIn === undefined || branch > 0) && length > 0
+  const isUsersRun = (source.builtIn === undefined || branch > 0 || isOwnSystem(opened)) && length > 0
   return (
     Boolean(scenario.beats?.length) || (canDerive(opened) && (isUsersRun || length > KEY_STEPS_MODE_THRESHOLD_STEPS))
   )

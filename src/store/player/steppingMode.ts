@@ -1,5 +1,6 @@
 import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
+import { isOwnSystem } from '../session/ownSystem.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { hasKeySteps, KEY_STEPS_MODE_THRESHOLD_STEPS, keyStepsOfRun } from './keySteps.ts'
 import { isSteppingByKeySteps, switchSteppingMode, usePlayer } from './player.ts'
@@ -13,7 +14,7 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   const { scenario, source, length } = opened
   // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
   // blank scenario or a quiz, in which the user must act.
-  if (!hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
+  if (!hasKeySteps(opened) || isOwnSystem(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
   return length > KEY_STEPS_MODE_THRESHOLD_STEPS || scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
     ? 'keySteps'
     : 'events'
@@ -97,10 +98,11 @@ export const whenRunIsFullyRecorded = (then: (opened: LoadedRun) => void): Promi
 
 /**
  * Selects the default stepping mode for the run that was just opened. In Key steps mode, also moves to the first key
- * step.
+ * step. "Build your own" opens at its end.
  */
 export function showRunInDefaultSteppingMode(): Promise<void> {
   const opened = getRunOfMainSession()
   if (opened !== undefined && !isEmbedded) switchSteppingMode(defaultSteppingMode(opened))
+  if (isOwnSystem(opened)) return whenRunIsFullyRecorded(({ length }) => mainSession.getState().goTo(length))
   return goToFirstKeyStepWhenReady()
 }

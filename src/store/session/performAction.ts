@@ -2,8 +2,11 @@ import { isMessageAction } from '../../engine/run/commonActions.ts'
 import { formatErrorSentences } from '../../engine/scenario/createExpectedGotError.ts'
 import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showErrorNotice } from '../notices.ts'
-import { drawnStepAt, stopPlayback, usePlayer } from '../player/player.ts'
+import { isAtOrNearEnd } from '../player/ownSystemPlayback.ts'
+import { drawnStepAt, jumpToStep, stopPlayback, usePlayer } from '../player/player.ts'
+import { whenRunIsFullyRecorded } from '../player/steppingMode.ts'
 import { useCurrentLectureStopStore } from '../presentedStop.ts'
+import { isOwnSystem } from './ownSystem.ts'
 import { measureSeenScript } from './seenScript.ts'
 import { getRunOfMainSession, mainSession } from './session.ts'
 
@@ -19,6 +22,15 @@ export function performAction(
   steps = 1,
   context: readonly string[] = [],
 ): boolean {
+  const before = getRunOfMainSession()
+  // In "Build your own", the previous action finishes first, unless the user has stopped it halfway.
+  if (before && isOwnSystem(before) && isAtOrNearEnd(before, usePlayer.getState().targetKeyStep)) {
+    if (before.isRecording) {
+      performWhenRecorded(() => performAction(action, steps, context))
+      return true
+    }
+    jumpToStep(before.length)
+  }
   stopPlayback()
   const shown = getRunOfMainSession()
   if (shown === undefined) return false
@@ -36,7 +48,19 @@ export function performAction(
   return false
 }
 
+/** The action is dropped if the user undoes a change or opens another run in the meantime. */
+function performWhenRecorded(perform: () => void): void {
+  const { position, entries } = mainSession.getState().undoHistory
+  const lastChange = entries[position - 1]?.change
+  const isSameSystem = () => {
+    const now = mainSession.getState().undoHistory
+    return now.entries.slice(0, now.position).some(({ change }) => change === lastChange)
+  }
+  // The timer lets the session append the wait for a consequence first.
+  void whenRunIsFullyRecorded(() => setTimeout(() => isSameSystem() && perform()))
+}
+
 /** Applies the actions and plays the steps that follow them, because the user wants to see the effect. */
 export function performActionsAndPlay(actions: readonly UnvalidatedAction[]): void {
-  if (performAction(actions)) usePlayer.getState().resume()
+  if (performAction(actions) && !isOwnSystem(getRunOfMainSession())) usePlayer.getState().resume()
 }

@@ -123,6 +123,7 @@ function showSimulationError(error: unknown): void {
 }
 
 const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
+  later: 'Your later actions were removed',
   byHand: 'Your actions on messages (such as drops) were removed',
   allOfScript: 'The scenario’s actions on messages (such as drops) were removed',
   someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
@@ -133,11 +134,11 @@ export function showRemovedActionsNotice(
   leftOut: RemovedActionsKind,
   undoHint = 'Choose Undo to return to the previous run.',
 ): void {
-  showInfoNotice(
-    REMOVED_ACTIONS_TITLES[leftOut],
-    [`These actions applied to messages that are never sent with the new settings. ${undoHint}`],
-    NOTICE_UNTIL_PAGE_CHANGES,
-  )
+  const reason =
+    leftOut === 'later'
+      ? 'You changed the system at an earlier step.'
+      : 'These actions applied to messages that are never sent with the new settings.'
+  showInfoNotice(REMOVED_ACTIONS_TITLES[leftOut], [`${reason} ${undoHint}`], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
 /** Creates the session store of one open run. */

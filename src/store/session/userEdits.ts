@@ -22,12 +22,14 @@ import {
   serializeRunParameters,
   withTitleDescribingEdits,
 } from '../../narration/story/editDescription.ts'
+import { isBuildScenarioName } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { isTaskReplayed } from '../presentedStop.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { firstStepChangedByUser } from './firstStepChangedByUser.ts'
-import { type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
+import { builtInScenarioNameOf, type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
+import { isOwnSystem } from './ownSystem.ts'
 
 /**
  * Returns the actions of a built-in scenario. Each action with `at_step` also gets the name of the event at that step.
@@ -85,15 +87,17 @@ export type SessionChangeResult =
 
 /**
  * Says which actions on messages (such as drops) an edit removed. `byHand`: actions that the user added. `allOfScript`
- * and `someOfScript`: all or some of the scenario's own actions on messages.
+ * and `someOfScript`: all or some of the scenario's own actions on messages. `later`: the actions after the step at which
+ * the user has changed an own system.
  */
-export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript'
+export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript' | 'later'
 
 /**
  * Applies the user's actions after the current step. This normally creates a new branch. At the end of a branch or of
- * the user's own scenario, the actions are appended instead.
+ * the user's own scenario, the actions are appended instead. "Build your own" has no branches at all.
  *
  * @param actions applied in order. Each waits until the previous action and the events that it caused have finished.
+ * A list of only crashes, such as those of a rack, happens at one moment.
  * @param steps the number of steps that the first action takes. The last of these steps is shown.
  * @param scriptLength see `BranchDefinition`.
  */
@@ -122,11 +126,15 @@ export function applyUserActions(
       errors: [{ path: '', text: 'The channel is FIFO, so its earlier messages must arrive first.' }],
     }
   const preconditionErrors = protocol.script?.checkPreconditions?.(first, frame) ?? []
-  if (isAtEndOfScenario(opened)) {
+  const areSimultaneous = actions.every((action) => action.do === 'crash')
+  if (isAtEndOfScenario(opened) || isOwnSystem(opened)) {
     if (preconditionErrors.length > 0) return { ok: false, errors: preconditionErrors }
-    const added = [scheduleAtEnd(first, opened), ...others]
-    const append = (old: Scenario) => ({ ...old, actions: [...old.actions, ...added] })
-    return applyScenarioEdit(opened, append, cursor + steps, cursor + 1)
+    const added = actions.map((action, i) => (i === 0 || areSimultaneous ? scheduleAtEnd(action, opened) : action))
+    const later = isOwnSystem(opened) ? findLaterActionsOfUser(opened) : new Map<number, ScenarioAction>()
+    const append = (old: Scenario) => ({ ...old, actions: [...old.actions.filter((_, i) => !later.has(i)), ...added] })
+    const result = applyScenarioEdit(opened, append, cursor + steps, cursor + 1)
+    const removesWork = [...later.values()].some((action) => action.do !== 'advance')
+    return result.ok && removesWork ? { ...result, removedActions: 'later' } : result
   }
   const extendsBranch = isAtEndOfBranch(opened)
   const { scenario } = opened.tree.branch(opened.branch)
@@ -145,7 +153,18 @@ export function applyUserActions(
     ? opened.tree.extend(branch, [action])
     : opened.tree.addBranch({ parent: opened.branch, action, ...(scriptLength !== undefined && { scriptLength }) })
   const next = { ...toSessionSnapshot(opened), tree, branch, cursor: cursor + steps }
-  return others.length === 0 ? { ok: true, next } : actWhenSettled(next, others)
+  return others.length === 0 ? { ok: true, next } : appendToBranch(next, others, areSimultaneous)
+}
+
+/**
+ * Returns the user's actions that start after the cursor, by their index. They were chosen for a system that a new action
+ * changes, so they may no longer make sense.
+ */
+function findLaterActionsOfUser(opened: LoadedRun): Map<number, ScenarioAction> {
+  const { recording, cursor, scenario } = opened
+  const scriptLength = getCachedBuiltInScenario(builtInScenarioNameOf(opened))?.actions.length ?? 0
+  const startsLater = (index: number) => (recording.steps.find(({ action }) => action === index)?.index ?? 0) > cursor
+  return new Map([...scenario.actions.entries()].filter(([index]) => index >= scriptLength && startsLater(index)))
 }
 
 /** Comparator that sorts messages in flight into the order in which they will arrive. */
@@ -162,9 +181,13 @@ function hasEarlierMessageInChannel({ frame }: LoadedRun, messageId: number): bo
 
 /**
  * Appends actions to a branch. Each action is placed at the step where the previous action and the events that it
- * caused have finished.
+ * caused have finished, unless the actions are simultaneous.
  */
-function actWhenSettled(next: SessionSnapshot, actions: readonly ScenarioAction[]): SessionChangeResult {
+function appendToBranch(
+  next: SessionSnapshot,
+  actions: readonly ScenarioAction[],
+  areSimultaneous: boolean,
+): SessionChangeResult {
   const { protocol, branch } = next
   let { tree } = next
   const { scenario } = tree.branch(branch)
@@ -172,7 +195,7 @@ function actWhenSettled(next: SessionSnapshot, actions: readonly ScenarioAction[
   const outline = attachEventTraceToRun(run)
   run.toEnd((scenario.actions.at(-1)?.at_step ?? 0) + 1)
   for (const action of actions) {
-    while (!run.isSettled && run.step());
+    while (!areSimultaneous && !run.isSettled && run.step());
     const placed = withEventNames({ ...action, at_step: run.kernel.steps }, outline)
     const before = tree.branch(branch).scenario.actions
     const checked = validateAction(scenario, before, placed)
@@ -220,7 +243,8 @@ export function applyScenarioEdit(
     restoreScriptedActions({ ...shown, actions }, script),
     firstStepChangedByUser(opened),
   )
-  const changed = noteChangeOfRun(before, change(before), changedAtStep)
+  const origin = isBuildScenarioName(source.builtIn) && { basedOn: source.builtIn }
+  const changed = noteChangeOfRun(before, { ...change(before), ...origin }, changedAtStep)
   const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
   if (!checked.ok) return checked
   const { scenario: placed, strays } = remapUserActionsByEventName(
@@ -251,6 +275,7 @@ export function applyScenarioEdit(
   if (original === undefined) return succeed(scenario, undefined, leftOut)
   // If all values match the original again, restore the original with its title and summary.
   if (producesSameRun(scenario, original)) return succeed(original, basedOn)
+  if (isBuildScenarioName(basedOn)) return succeed({ ...scenario, summary: '' }, undefined, leftOut)
   return succeed(withTitleDescribingEdits(protocol, scenario, original), undefined, leftOut)
 }
 

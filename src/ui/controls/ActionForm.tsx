@@ -2,6 +2,7 @@ import { type FormEvent, Fragment, use, useId, useRef, useState } from 'react'
 import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
+import { useAreActionsInWhatIfList } from '../../store/whatIfSlots.ts'
 import { BREAKPOINTS } from '../breakpoints.ts'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { CloseMoreActionsMenuContext } from '../menus/MoreActionsMenu.tsx'
@@ -40,6 +41,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   const { open, onOpenChange } = { ...useActionFormOpenState(label), ...controlled }
   const id = useId()
   const closeMenu = use(CloseMoreActionsMenuContext)
+  const isInWhatIfList = useAreActionsInWhatIfList()
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
   const [submitText, setSubmitText] = useState(initial)
@@ -106,7 +108,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   return (
     <Popup
       trigger={<Button>{label}</Button>}
-      side={closeMenu && !isNarrow ? 'left' : 'bottom'}
+      side={(closeMenu || isInWhatIfList) && !isNarrow ? 'left' : 'bottom'}
       open={open}
       onOpenChange={setOpen}
       onCloseAutoFocus={(event) => {

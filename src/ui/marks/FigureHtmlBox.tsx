@@ -14,5 +14,7 @@ interface FigureHtmlBoxProps extends ComponentProps<'div'> {
 export function FigureHtmlBox({ rect: { x, y, width, height }, style, ...attributes }: FigureHtmlBoxProps) {
   const { zoom, origin } = use(FigureSpaceContext)
   const [left, top] = [x + origin.x / zoom, y + origin.y / zoom]
-  return <div style={{ position: 'absolute', left, top, width, height, zoom, ...style }} {...attributes} />
+  return (
+    <div style={{ position: 'absolute', left, top, width, height, zoom, ...style }} data-figure-box {...attributes} />
+  )
 }

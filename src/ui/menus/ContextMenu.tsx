@@ -1,5 +1,6 @@
 import { DropdownMenu } from 'radix-ui'
 import { type ComponentProps, useState } from 'react'
+import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import styles from './ContextMenu.module.css'
 
@@ -14,8 +15,15 @@ export interface MenuItem {
   /** A short description of the item's effect. */
   readonly hint?: string
   readonly disabled?: boolean
+  /** Whether the item is a button beside a selected thing. The other items are in its More menu. */
+  readonly isPrimary?: boolean
+  /** The scenario's action that the item performs, so that a task can offer only its allowed moves. */
+  readonly action?: UnvalidatedAction
   run(): void
 }
+
+/** Whether an item crashes something, and is therefore red. */
+export const isCrashMenuItem = ({ action }: MenuItem): boolean => String(action?.do).startsWith('crash')
 
 /** The box that holds the items of a dropdown menu. Use it inside a `DropdownMenu.Root`. */
 export function MenuContent(props: ComponentProps<typeof DropdownMenu.Content>) {
@@ -44,6 +52,7 @@ export function MenuItemRows({ items }: { items: readonly MenuItem[] }) {
       key={`${index} ${item.label}`}
       className={styles.item}
       disabled={item.disabled}
+      data-crash={isCrashMenuItem(item) || undefined}
       onSelect={() => item.run()}
     >
       {item.label}

@@ -1,5 +1,6 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { createContext, type MouseEvent, type ReactNode, use, useState } from 'react'
+import { useAreActionsInWhatIfList } from '../../store/whatIfSlots.ts'
 import { BREAKPOINTS } from '../breakpoints.ts'
 import { Button } from '../controls/Button.tsx'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
@@ -37,7 +38,8 @@ export function ActionsMenu({ label, name = label, children }: { label: string; 
   const closeParent = use(CloseMoreActionsMenuContext)
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const { isListing, hasRequest, listRef, clickRequestedEntry } = useSearchableMenu(isOpen, setOpen)
-  if (use(IsMenuFlatContext)) return children
+  const isInWhatIfList = useAreActionsInWhatIfList()
+  if (use(IsMenuFlatContext) || isInWhatIfList) return children
   const close = () => {
     setOpen(false)
     closeParent?.()

@@ -75,7 +75,7 @@ export function NarrationWithoutAriaLive({
 }
 
 /** A sentence with more characters than this gets a smaller font. This happens only if it contains long names. */
-const MAX_SENTENCE_LENGTH = 150
+export const MAX_SENTENCE_LENGTH = 150
 
 function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyleGetter }) {
   const { SentenceText } = { SentenceText: TextWithGlossaryTerms, ...useContext(TimelineLaneProviderContext) }

@@ -7,6 +7,7 @@ import type { MenuItem } from '../menus/ContextMenu.tsx'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
 import { useFeatureSlotContents } from '../slots.tsx'
 import { NodeMenusInStackLayerContext } from '../stage/stackLayerContext.ts'
+import { useIsMoveOffered } from '../stage/useIsMoveOffered.ts'
 import { InFlightMessageList } from './InFlightMessageList.tsx'
 import styles from './NodeInspector.module.css'
 
@@ -36,7 +37,7 @@ export function NodeInspector({
   /** The node's `InspectorField` elements. */
   children?: ReactNode
 }) {
-  const actions = use(NodeMenusInStackLayerContext)?.menuOf(address) ?? ownActions
+  const actions = (use(NodeMenusInStackLayerContext)?.menuOf(address) ?? ownActions).filter(useIsMoveOffered())
   const chosen = useChosenNode()
   const isUp = useSession(({ opened }) => opened?.frame.status(address) === 'up')
   return (

@@ -7,6 +7,7 @@ import { performAction } from '../../store/session/performAction.ts'
 import { ActionForm, type ActionFormProps } from '../controls/ActionForm.tsx'
 import { checkboxesField } from '../controls/actionFields.ts'
 import { Button } from '../controls/Button.tsx'
+import { FaultActions } from '../controls/FaultActions.tsx'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
 import { ActionsMenu, useHasSingleActionsMenu } from '../menus/MoreActionsMenu.tsx'
 import { findButtonsByLabel } from '../menus/useSearchableMenu.ts'
@@ -85,16 +86,20 @@ export function NetworkPartitionForm({
   /** Set this beside the narration, where long labels would wrap. */
   hasShortLabels?: boolean
 } & Pick<ActionFormProps, 'open' | 'onOpenChange' | 'submitLabel'>) {
-  return world.networkPartition ? (
-    <Button title={healHint} onClick={() => performAction({ do: 'heal' })}>
-      {hasShortLabels ? 'Heal' : 'Heal the network'}
-    </Button>
-  ) : (
-    <ActionForm
-      {...form}
-      label={PARTITION_FORM_LABEL}
-      fields={[checkboxesField('side', prompt, world.addresses.map(String), initialSide.join(','))]}
-      onSubmit={({ side }) => performNetworkPartition(world.addresses, side)}
-    />
+  return (
+    <FaultActions>
+      {world.networkPartition ? (
+        <Button title={healHint} onClick={() => performAction({ do: 'heal' })}>
+          {hasShortLabels ? 'Heal' : 'Heal the network'}
+        </Button>
+      ) : (
+        <ActionForm
+          {...form}
+          label={PARTITION_FORM_LABEL}
+          fields={[checkboxesField('side', prompt, world.addresses.map(String), initialSide.join(','))]}
+          onSubmit={({ side }) => performNetworkPartition(world.addresses, side)}
+        />
+      )}
+    </FaultActions>
   )
 }

@@ -7,6 +7,7 @@ import { useLoadedRun } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
 import { useFeatureSlotContents } from '../slots.tsx'
+import { useIsMoveOffered } from './useIsMoveOffered.ts'
 
 /** The time that the "Delay" item adds to a message's arrival. */
 const DELAY_ms = 100
@@ -25,36 +26,42 @@ export function MessageMenu({ message, at, followableWords = [], instruction, on
   const opened = useLoadedRun()
   const follow = useView((view) => view.followWord)
   const featureItems = useFeatureSlotContents('messageMenuItems')
+  const isOffered = useIsMoveOffered()
   const record = opened?.recording.message(message)
   if (opened === undefined || record === undefined) return null
   const isInFlight = opened.frame.inFlight.includes(record)
   const actionItem = (label: string, action: ScenarioAction, hint?: string): MenuItem => ({
     label,
     hint,
+    action,
     disabled: !isInFlight,
     run: () => performAction(action),
   })
+  const deliver = actionItem('Deliver now', { do: 'deliver', message })
+  const delay = actionItem(`Delay by ${DELAY_ms} ms`, { do: 'delay', message, ms: DELAY_ms })
   const title = `${opened.protocol.label(record.message, opened.frame)} from ${record.from} to ${record.to}`
   return (
     <ContextMenu
       at={at}
-      title={isInFlight ? title : `${title} (lost)`}
+      title={isInFlight ? title : `${title} (${record.lost ? 'lost' : 'delivered'})`}
       instruction={instruction}
       onClose={onClose}
       items={[
         ...followableWords.map((word) => ({ label: `Follow the word “${word}”`, run: () => follow(word) })),
-        actionItem('Deliver now', { do: 'deliver', message }),
-        actionItem(`Delay by ${DELAY_ms} ms`, { do: 'delay', message, ms: DELAY_ms }),
+        deliver,
+        delay,
         actionItem('Duplicate', { do: 'duplicate', message }, 'The message arrives twice'),
         actionItem('Drop', { do: 'drop', message }, 'The message never arrives'),
         {
           label: 'Reorder',
           hint: 'Or drag it past another message',
+          // Either move can swap two messages.
+          action: (isOffered(delay) ? delay : deliver).action,
           disabled: !isInFlight,
           run: () => startDrag({ message }),
         },
         ...featureItems.flatMap((itemsOf) => itemsOf(record)),
-      ]}
+      ].filter(isOffered)}
     />
   )
 }

@@ -1,13 +1,4 @@
-import {
-  type KeyboardEvent,
-  type MouseEvent,
-  type PointerEvent,
-  type ReactNode,
-  type TouchEvent,
-  use,
-  useRef,
-  useState,
-} from 'react'
+import { type KeyboardEvent, type MouseEvent, type PointerEvent, type ReactNode, use, useState } from 'react'
 import { createPortal } from 'react-dom'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
@@ -17,12 +8,14 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../scene/graphics/travelPath.ts'
 import { isEmbedded } from '../../store/embedded.ts'
+import { useCurrentLectureStopStore, useIsQuestionOpen } from '../../store/presentedStop.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { getPointerPosition } from '../dom/pointerPosition.ts'
 import { FigureSpaceContext } from '../marks/FigureHtmlBox.tsx'
 import { ContextMenu, type MenuItem } from '../menus/ContextMenu.tsx'
 import { useHandleRequestToOpenMenu } from '../menus/useHandleRequestToOpenMenu.ts'
+import { usePermissions } from '../page/usePermissions.ts'
 import { VERTICAL_ARROW_DIRECTIONS } from '../verticalArrowKeys.ts'
 import { AnimatedMessages } from './AnimatedMessages.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
@@ -32,13 +25,14 @@ import { HoldStillDuringAnimation } from './HoldStillDuringAnimation.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import { FigureViewSwitchContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
+import { SelectionActions } from './selection/SelectionActions.tsx'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
 import { type HighlightSubject, useHighlightSubject } from './useHighlightSubject.ts'
+import { useIsMoveOffered } from './useIsMoveOffered.ts'
+import { useLongPress } from './useLongPress.ts'
 import type { OutcomeMoment } from './useOutcomeMoment.ts'
 import { useSearchableFigure } from './useSearchableFigure.ts'
 import type { StageState } from './useStage.ts'
-
-const LONG_PRESS_ms = 500
 
 type PointerInfo = Pick<globalThis.MouseEvent, 'target' | 'clientX' | 'clientY'>
 
@@ -58,10 +52,10 @@ type OpenMenu = { readonly at: Point; readonly instruction?: string } & (
  * table view.
  * It also provides the node and message menus.
  *
- * An element with `data-node` is a node. A click selects the node, and a click on the background clears the selection.
- * A second click, a right click or a long press opens the node's menu. The figure is a single tab stop: the up and down
- * arrows select a node, and Enter opens its menu. A node inside another, such as a block in a datanode, opens the menu
- * of the outer node, with its own items added.
+ * An element with `data-node` is a node. A click selects the node and shows its actions as buttons, and a click on the
+ * background clears the selection. A right click or a long press opens the same actions as a menu. The figure is a
+ * single tab stop: the up and down arrows select a node, and Enter shows its buttons. A node inside another, such as a
+ * block in a datanode, has the actions of the outer node, with its own items added.
  */
 export function StageFigure({
   stage,
@@ -97,7 +91,7 @@ export function StageFigure({
   /** Marks that lie over the figure, such as `PartitionOutlines`. */
   overlay?: ReactNode
   menuTitle?: (id: Address) => string
-  /** Returns the menu items that are currently available for a node. */
+  /** Returns a node's actions at the current step. The figure removes those that a task does not allow. */
   menuOf(id: Address): readonly MenuItem[]
   /** The SVG content that does not move during a step. */
   staticShapes: ReactNode
@@ -130,19 +124,43 @@ export function StageFigure({
   const presenting = useIsPresenting()
   useHighlightSubject(box, subject)
   const layer = use(NodeMenusInStackLayerContext)
-  const { target, opensMenuOnFirstClick } = use(RunPageActionsContext)
+  const { target } = use(RunPageActionsContext)
+  const hasActivity = useCurrentLectureStopStore((stop) => stop.hasActivity)
+  const isQuestionOpen = useIsQuestionOpen()
+  // In one layer of a larger system, the lab cannot edit the run, but the layer supplies the actions.
+  const hasActions = usePermissions().canEdit || (layer !== undefined && !isEmbedded && !isQuestionOpen)
+  const isOffered = useIsMoveOffered()
+  const [buttons, setButtons] = useState<{ readonly nodes: NestedNodes; readonly clicked?: Point }>()
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
-  const itemsOf = (nodes: NestedNodes) => nodes.flatMap((node) => layer?.menuOf(node) ?? menuOf(node))
+  const itemsOf = (nodes: NestedNodes) =>
+    hasActions ? nodes.flatMap((node) => layer?.menuOf(node) ?? menuOf(node)).filter(isOffered) : []
   useSearchableFigure(stage, ids, menuTitle, (node) => itemsOf([node]))
   const openNodes = (nodes: NestedNodes, at: Point) => {
     select(nodes.at(-1))
-    if (!isEmbedded && (layer === undefined || itemsOf(nodes).length > 0)) setMenu({ nodes, at })
+    setButtons(undefined)
+    if (hasActions && (layer === undefined || itemsOf(nodes).length > 0)) setMenu({ nodes, at })
   }
-  const openSelectedNode = (node: Address, figure: HTMLElement) => {
+  const showButtons = (nodes: NestedNodes, clicked?: Point) => {
+    select(nodes.at(-1))
+    setButtons(itemsOf(nodes).length > 0 ? { nodes, clicked } : undefined)
+  }
+  const openSelectedNode = (node: Address, { key, currentTarget: figure }: KeyboardEvent<HTMLElement>) => {
     const around = listNodesAround(findShape(figure, 'node', node), ids)
-    openNodes(around.length > 0 ? around : [node], getMenuPosition(figure, 'node', node))
+    const nodes = around.length > 0 ? around : [node]
+    // Without any actions, the menu says so.
+    if (key === 'Enter' && itemsOf(nodes).length > 0) showButtons(nodes)
+    else openNodes(nodes, getMenuPosition(figure, 'node', node))
+  }
+  const buttonItems = buttons && buttons.nodes.at(-1) === chosen ? itemsOf(buttons.nodes) : []
+  // Otherwise the buttons would come back by themselves when the node is selected again.
+  if (buttons && buttonItems.length === 0) setButtons(undefined)
+  // The drawing is hidden from screen readers, so they need to be told which node an arrow key has selected.
+  const [announced, setAnnounced] = useState<Address>()
+  const selectByKey = (node: Address) => {
+    select(node)
+    setAnnounced(node)
   }
   const openMessage = (message: MessageId, at: Point) => {
     if (!isEmbedded) setMenu({ message, at })
@@ -155,7 +173,10 @@ export function StageFigure({
     return node === undefined ? [] : [node]
   }
   const nodeAt = (event: PointerInfo) => nodesAt(event).at(-1)
-  const press = useLongPress(nodesAt, openNodes)
+  const press = useLongPress((event) => {
+    const [nodes, at] = [nodesAt(event), pointOf(event)]
+    return nodes.length > 0 ? () => openNodes(nodes, at) : undefined
+  })
   useHandleRequestToOpenMenu((request) => {
     if (box.current === null || 'line' in request) return false
     const { instruction } = request
@@ -172,7 +193,6 @@ export function StageFigure({
   const transform = toSvgTransform(space)
   return (
     <FigureSpaceContext value={space}>
-      {' '}
       <div className={styles.stage} data-moment={moment && (moment.isShown ? 'earlier' : 'end')}>
         {moment && (
           <p className={styles.moment}>
@@ -188,15 +208,11 @@ export function StageFigure({
           // biome-ignore lint/a11y/noNoninteractiveTabindex: the drawing is one tab stop; up and down choose a node in it
           tabIndex={0}
           role="group"
-          aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to open its menu.`}
-          onKeyDown={(event) => handleSelectionKey(event, ids, chosen ?? selected, select, openSelectedNode)}
+          aria-label={`${label}. Use the up and down arrow keys to select a node, and Enter to show its actions.`}
+          onKeyDown={(event) => handleSelectionKey(event, ids, chosen ?? selected, selectByKey, openSelectedNode)}
           onClick={(event: MouseEvent) => {
-            const node = nodeAt(event)
-            // A click on the selected node opens its menu. A click on the background clears the selection.
-            if (node === undefined) {
-              if (!isOnMessage(event.target)) select(undefined)
-            } else if (node === chosen || opensMenuOnFirstClick) openNodes(nodesAt(event), pointOf(event))
-            else select(node)
+            // The background has no nodes, so a click on it clears the selection.
+            if (!isOnMessage(event.target)) showButtons(nodesAt(event), pointOf(event))
           }}
           onContextMenu={(event: MouseEvent) => {
             const nodes = nodesAt(event)
@@ -209,7 +225,7 @@ export function StageFigure({
           onPointerLeave={() => onHover?.(undefined)}
           {...press}
           onPointerMove={(event: PointerEvent) => {
-            press.onPointerMove()
+            press.onPointerMove(event)
             // Ignore hovering during a drag, when the figure moves under the pointer.
             if (event.buttons === 0) onHover?.(nodeAt(event))
           }}
@@ -230,10 +246,24 @@ export function StageFigure({
           {toggles.table && tableView}
           {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
         </div>
+        <span className="visually-hidden" aria-live="polite" data-selection-status>
+          {announced !== undefined && announced === chosen && `${menuTitle(announced)} selected`}
+        </span>
+        {buttons && chosen !== undefined && (
+          <SelectionActions
+            stage={stage}
+            node={chosen}
+            clicked={buttons.clicked}
+            title={menuTitle(buttons.nodes[0] as Address)}
+            showsTitle={buttons.nodes.length > 1}
+            items={buttonItems}
+            onClose={() => setButtons(undefined)}
+          />
+        )}
         {size && !toggles.table && overlay}
         {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
         {!(presenting && toggles.table) && children}
-        {!isEmbedded && (
+        {!isEmbedded && !isQuestionOpen && (
           <FigureDragController
             box={box}
             messages={toggles.table ? [] : messages}
@@ -245,7 +275,7 @@ export function StageFigure({
         {target &&
           createPortal(
             // The switch names the view on screen, so it does not wait for the end of an animation.
-            <FigureViewSwitchContext value={views && !opensMenuOnFirstClick && <ViewSwitch {...{ views, toggles }} />}>
+            <FigureViewSwitchContext value={views && !hasActivity && <ViewSwitch {...{ views, toggles }} />}>
               <HoldStillDuringAnimation>{actions}</HoldStillDuringAnimation>
             </FigureViewSwitchContext>,
             target,
@@ -272,16 +302,18 @@ function handleSelectionKey(
   ids: readonly Address[],
   selected: Address | undefined,
   select: (id: Address) => void,
-  openMenu: (id: Address, figure: HTMLElement) => void,
+  showActions: (id: Address, event: KeyboardEvent<HTMLElement>) => void,
 ): void {
+  // A button inside the figure, as in the table view, keeps its own Enter key.
+  const isOnFigure = event.target === event.currentTarget
   const move = VERTICAL_ARROW_DIRECTIONS[event.key] ?? 0
   if (move !== 0 && ids.length > 0) {
     event.preventDefault()
     const selectedIndex = selected === undefined ? -1 : ids.indexOf(selected)
     select(ids[(selectedIndex + move + ids.length) % ids.length] as Address)
-  } else if ((event.key === 'Enter' || event.key === 'ContextMenu') && selected !== undefined) {
+  } else if (isOnFigure && (event.key === 'Enter' || event.key === 'ContextMenu') && selected !== undefined) {
     event.preventDefault()
-    openMenu(selected, event.currentTarget)
+    showActions(selected, event)
   }
 }
 
@@ -305,33 +337,4 @@ function getMenuPosition(figure: HTMLElement, kind: 'node' | 'message', id: Addr
   const shape = findShape(figure, kind, id)
   const { left, top, right, bottom } = getElementRectInViewport(shape ?? figure)
   return shape ? { x: right, y: bottom } : { x: (left + right) / 2, y: (top + bottom) / 2 }
-}
-
-/** Opens a node's menu on a long press, for browsers that fire no context menu event on touch. */
-function useLongPress(nodesAt: (event: PointerInfo) => NestedNodes, open: (nodes: NestedNodes, at: Point) => void) {
-  const timer = useRef<ReturnType<typeof setTimeout>>(undefined)
-  const opened = useRef(false)
-  const stop = () => clearTimeout(timer.current)
-  return {
-    onPointerDown(event: PointerEvent<HTMLElement>) {
-      if (event.pointerType !== 'touch') return
-      const nodes = nodesAt(event)
-      const at = pointOf(event)
-      opened.current = false
-      if (nodes.length === 0) return
-      timer.current = setTimeout(() => {
-        opened.current = true
-        open(nodes, at)
-      }, LONG_PRESS_ms)
-    },
-    onPointerUp: stop,
-    // Uses the capture phase to run before a zoomable figure consumes the touch.
-    onTouchEndCapture(event: TouchEvent<HTMLElement>) {
-      // Suppress the click that follows. It would move the focus and close the menu again.
-      if (opened.current) event.preventDefault()
-      opened.current = false
-    },
-    onPointerCancel: stop,
-    onPointerMove: stop,
-  }
 }

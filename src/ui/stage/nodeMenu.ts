@@ -20,8 +20,11 @@ export function createActionMenuItem(
   action: UnvalidatedAction,
   steps = 1,
 ): ActionMenuItem {
-  return { label, hint, run: () => performAction(action, steps) }
+  return { label, hint, action, run: () => performAction(action, steps) }
 }
+
+/** Makes an item a button beside the selected node. */
+export const asPrimaryItem = <Item extends MenuItem>(item: Item): Item => ({ ...item, isPrimary: true })
 
 /**
  * Returns a node's menu: Crash while the node is up, Recover after a crash, and nothing once the node has left.
@@ -35,6 +38,8 @@ export function buildNodeMenu(
   withLabItems = (crash: MenuItem): MenuItem[] => [crash],
 ): MenuItem[] {
   const status = world.status(node)
-  if (status === 'up') return withLabItems(createActionMenuItem('Crash', hints.crash, { do: 'crash', node }))
-  return status === 'stopped' ? [] : [createActionMenuItem('Recover', hints.recover, { do: 'recover', node })]
+  const createItem = (label: string, verb: keyof typeof hints): MenuItem =>
+    asPrimaryItem(createActionMenuItem(label, hints[verb], { do: verb, node }))
+  if (status === 'up') return withLabItems(createItem('Crash', 'crash'))
+  return status === 'stopped' ? [] : [createItem('Recover', 'recover')]
 }

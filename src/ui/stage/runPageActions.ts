@@ -6,8 +6,6 @@ export const RunPageActionsContext = createContext<{
   readonly target: HTMLElement | null
   /** The entries at the end of every More menu. */
   readonly SharedEntries?: ComponentType
-  /** If true, the first click on a node opens its menu, because the page shows no other actions. */
-  readonly opensMenuOnFirstClick?: boolean
 }>({ target: null })
 
 /** The switch between the figure's named views, which the action bar shows. */

@@ -3,7 +3,6 @@ import type { Address } from '../../engine/kernel/role.ts'
 import { registerSearchableCommands, type SearchableCommand } from '../../store/searchableCommands.ts'
 import { useSetViewToggle } from '../../store/view.ts'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
-import { usePermissions } from '../page/usePermissions.ts'
 import { TABLE_VIEW_TOGGLE } from './figureViews.tsx'
 import type { StageState } from './useStage.ts'
 
@@ -18,7 +17,6 @@ export function useSearchableFigure(
   menuOf: (node: Address) => readonly MenuItem[],
 ): void {
   const setToggle = useSetViewToggle()
-  const { canEdit } = usePermissions()
   const nodes = ids.length <= MAX_SEARCHED_NODES ? ids : ids.filter((node) => node === selected)
   useEffect(() =>
     registerSearchableCommands(() => [
@@ -29,7 +27,7 @@ export function useSearchableFigure(
           run: () => setToggle(name, !toggles[name]),
         }),
       ),
-      ...(canEdit ? nodes : []).flatMap((node) =>
+      ...nodes.flatMap((node) =>
         menuOf(node).map(
           ({ label, run }): SearchableCommand => ({ title: `${menuTitle(node)}: ${label}`, group: 'actions', run }),
         ),

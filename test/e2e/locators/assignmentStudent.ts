@@ -1,5 +1,5 @@
 // Controls of the students' copy of an assignment.
-import { button, byRole, byText, menuItem, type Scope } from './common.ts'
+import { button, byRole, byText, menuItem, nodeButton, type Scope } from './common.ts'
 
 export const student = {
   overview: (scope: Scope) => scope.locator('[data-student-assignment]'),
@@ -27,9 +27,9 @@ export const student = {
   savedTask: (scope: Scope, result: 'met' | 'missed') => scope.locator(`[data-saved-answer="${result}"]`),
   showSavedAnswer: button('Show my saved answer'),
   settingValue: (scope: Scope, value: string) => scope.getByRole('button', { name: value, exact: true }),
-  destroyDisk: menuItem(/^Destroy disk/),
+  destroyDisk: nodeButton('Destroy disk'),
   replicas: (scope: Scope) => scope.locator('svg [data-node^="N"]'),
-  refusedMove: byText(/In this task, you/),
+  noActions: menuItem('No actions are available now'),
   handIn: button('Hand in'),
   unfinished: (scope: Scope) => scope.getByRole('list', { name: 'Unfinished items' }).getByRole('listitem'),
   download: button('Download the hand-in'),

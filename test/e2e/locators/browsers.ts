@@ -15,6 +15,7 @@ export const selectors = {
   nodeCircle: (id: number) => `[data-node="${id}"] circle`,
   figure: '[data-stage] [data-figure]',
   liveNode: (id: string, condition: string) => `[data-live-node="${id}"][data-condition="${condition}"]`,
+  firstNodeButton: '[data-selection-actions] button',
   firstMenuItem: '[role="menuitem"]',
   metGoal: (position: number) => `[data-goal="met"]:nth-child(${position})`,
   unmetGoal: '[data-goal]:not([data-goal="met"])',

@@ -43,16 +43,23 @@ export const chord = {
   fingerRow: (scope: Scope, i: number) => scope.locator(`[data-finger-row="${i}"]`).filter({ visible: true }),
   stabilizeItem: menuItem(/^Stabilize/),
   fixFingersItem: menuItem(/^Fix fingers/),
-  reconcileItem: menuItem(/^Reconcile/),
-  updateItem: menuItem(/^Update/),
+  /** Update if the node's successor is down, and otherwise Reconcile. */
+  successorListItem: menuItem(/^(Reconcile|Update)/),
   checkPredecessorItem: menuItem(/^Check predecessor/),
   lookupBySuccessorsItem: (scope: Scope, key: number) =>
     menuItem(new RegExp(`^Look up key ${key} with successors`))(scope),
+  ringTrack: (scope: Scope) => scope.locator('[data-ring-track]'),
+  ghostNode: (scope: Scope, id: number) => scope.locator(`[data-ghost-node="${id}"]`),
+  draggedRoute: (scope: Scope) => scope.locator('[data-dragged-key] [data-hop]'),
+  keyHandle: button('Move the key along the ring'),
+  lookUpFromHere: button('Look up from here'),
+  crashSelected: (scope: Scope) => button('Crash')(byRole('toolbar', /^Actions/)(scope)),
   zoomControls: byRole('group', 'Zoom'),
   zoomIn: button(/^Zoom in/),
   zoomOut: button(/^Zoom out/),
   resetZoom: button(/^Reset zoom/),
   followEvent: button(/^Follow the active node/),
+  secondClickHint: 'Click again',
 }
 
 export const directory = {

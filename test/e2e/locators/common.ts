@@ -21,6 +21,9 @@ export const byText = (text: string | RegExp) => (scope: Scope) => scope.getByTe
 
 export const byLabel = (label: string | RegExp) => (scope: Scope) => scope.getByLabel(label, { exact: true })
 
+/** One of the buttons that appear beside a clicked node. */
+export const nodeButton = (name: string | RegExp) => (scope: Scope) => button(name)(common.nodeButtons(scope))
+
 export const common = {
   narration: (scope: Scope) => scope.getByTestId('narration'),
   figure: byRole('region', 'Figure'),
@@ -37,6 +40,11 @@ export const common = {
   /** The focusable group around the figure, in which the arrow keys select a node. */
   stage: byRole('group', /arrow keys to select a node/),
   nodePanel: (scope: Scope, node: number | string) => scope.locator(`[data-inspected="${node}"]`),
+  nodeButtons: (scope: Scope): Locator => scope.getByRole('toolbar', { name: /^Actions: / }),
+  nameOfNodeButtons: (id: number | string) => `Actions: Node ${id}`,
+  crashButton: nodeButton(/^Crash/),
+  closeNodeActions: nodeButton('Close'),
+  moreNodeActions: nodeButton('More'),
   panelToggle: (scope: Scope, panel: string) => scope.locator(`[data-toggle="${panel}"]`),
   closePanel: button('Close the panel'),
   paneTab: (scope: Scope, pane: PaneId) => scope.locator(`[data-tab="${pane}"]`),

@@ -46,10 +46,6 @@ export const dragging = {
   toolbar: byRole('toolbar', /^Move/),
   moveOn: button(/Move forward/),
   release: button(/^Apply/),
-  answerOffer: button(/Place Hadoop’s tasks/),
-  offerSheet: byRole('region', /Answer for Hadoop/),
-  firstTask: button(/task 1/),
-  agent: (scope: Scope, name: string) => button(new RegExp(`^(Agent|Place .+ on agent) ${name}:`))(scope),
 }
 
 /** Parts of the narration that previews a drag. */
@@ -61,5 +57,4 @@ export const dragPreview = {
   readsFrom: (replica: string) => ` from ${replica}.`,
   taskOverAgent: 'If you place H1 on S1',
   taskOnAgent: 'You will launch H1 on S1',
-  noTaskPlaced: 'Place tasks on the offered agents',
 }

@@ -29,8 +29,6 @@ export const actions = {
   read: actionForm('Read a file'),
   append: actionForm('Append a record', true),
   delete: actionForm('Delete a file', true),
-  crash: actionForm('Crash a datanode'),
-  recover: actionForm('Recover a datanode', true),
 }
 
 export const jobActions = {
@@ -52,6 +50,13 @@ export const job = {
   reducerRow: (scope: Scope, key: string) => scope.locator(`[data-task^="r"] [data-word="${key}"] text`),
   scenarioPicker: (scope: Scope) => scope.getByTitle('Lessons', { exact: true }),
   crashWorkerLabel: 'Crash a worker',
+  movableTask: (scope: Scope, task: number) => scope.locator(`[data-grip="Map task ${task}"]`).first(),
+  placeTask: (scope: Scope, task: number) => button(`Place map task ${task}`)(scope),
+  addWorker: button('Add a worker'),
+  remoteReadConclusion: (task: number, worker: string) =>
+    new RegExp(`Map task ${task} reads over the network, because worker\\s*${worker}`),
+  idleWorkerConclusion: (worker: string) => `The new worker ${worker} is idle`,
+  sameChoicePreview: 'would have chosen the same worker',
   submit: button('Run the job'),
   showResult: button('Show the result'),
   jobsSection: (scope: Scope) => scope.getByRole('button', { name: 'Jobs', exact: true }),
@@ -120,6 +125,14 @@ export const jobEditor = {
 export const hdfs = {
   blockPane: byRole('region', 'Block'),
   rebalance: button('Rebalance'),
+  addFile: button('Add a file'),
+  addDatanode: (scope: Scope, rack: string) => scope.getByRole('button', { name: `Add a datanode to rack ${rack}` }),
+  rackName: (scope: Scope, rack: string) => scope.locator(`[data-node="rack ${rack}"] text`),
+  replicaReasons: (scope: Scope) => scope.locator('[data-replica-reason]'),
+  selectionAction: (scope: Scope, name: string) =>
+    scope.locator('[data-selection-actions]').getByRole('button', { name }),
+  sentenceAfterAddingW7: 'No existing block moves to the new datanode w7',
+  sentenceAfterCrashOfRack2: /After the crash of rack r2, HDFS re-creates/,
 }
 
 export const result = {

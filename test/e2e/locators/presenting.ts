@@ -14,7 +14,12 @@ export const keySteps = {
 export const presenter = {
   start: button('Present'),
   exit: button('Exit presenter mode'),
-  changeSetting: button('Change a setting'),
+  whatIf: button('What if…'),
+  whatIfList: byRole('region', 'What if…'),
+  crashMaster: button('Crash the master'),
+  master: (scope: Scope) => scope.locator('[data-node="master"]').first(),
+  crash: button('Crash'),
+  backToLecture: button('Back to the lecture'),
   settings: byRole('group', 'Settings'),
   decreaseW: button('decrease Write quorum W'),
   nodeCount: byRole('combobox', 'Nodes'),
@@ -44,6 +49,7 @@ export const lecture = {
   wholeVersion: button(/^Whole lecture/),
   coreVersion: button(/^Core/),
   endNote: byText('End of the lecture'),
+  masterCrashSentence: 'master crashes',
 }
 
 export const speakerView = {

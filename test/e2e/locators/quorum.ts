@@ -47,6 +47,9 @@ export const quorum = {
   partitionForm: byRole('form', 'Partition'),
   submit: (form: Scope) => form.locator('button[type="submit"]'),
   heal: button('Heal the network'),
+  crash: button('Crash'),
+  writeV2: button('Write v2'),
+  chooseQuorums: button('Choose the quorums'),
   recover: button('Recover'),
   refuseWrite: button('Refuse next write'),
   clientField: byRole('textbox', 'Client'),
@@ -54,6 +57,11 @@ export const quorum = {
   sideField: (scope: Scope) => scope.getByLabel('Side for a new client'),
   wipeItem: menuItem(/^Erase disk/),
   compareItem: (scope: Scope, peer: string) => menuItem(new RegExp(`^Compare with ${peer}`))(scope),
+  unavoidableOverlapSentence: 'overlap in N1. No choice avoids an overlap',
+  avoidableOverlapSentence: 'Another choice avoids the overlap',
+  staleReadSentence: 'returns the old value v1',
+  successfulWriteSentence: 'The write of v2 succeeds',
+  sentenceAfterCrashOfN1: 'After the crash of replica N1',
 }
 
 export const showSizes = (page: Page) => showPanel(page, 'State', 'Sizes')
@@ -82,6 +90,8 @@ export const sliderScreen = {
   question: (scope: Scope, id: string) => scope.locator(`[data-tradeoff="${id}"]`),
   answers: (scope: Scope) => scope.locator('[data-tradeoff] b'),
   details: text('Disk loss, availability and all quorum pairs'),
+  member: (scope: Scope, replica: string, kind: 'write' | 'read') => button(`${replica} in the ${kind} quorum`)(scope),
+  chooseWriteQuorum: button('Write quorum'),
   watch: button('Watch it happen'),
   back: button('Back to the overview'),
 }

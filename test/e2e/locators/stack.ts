@@ -1,5 +1,5 @@
 // The controls of the stack lab.
-import { button, byRole, menuItem, type Scope } from './common.ts'
+import { button, byRole, menuItem, nodeButton, type Scope } from './common.ts'
 import { actionForm } from './mapreduce.ts'
 
 export const stack = {
@@ -8,7 +8,7 @@ export const stack = {
   moreMachines: button('increase Machines'),
   get: actionForm('Read a word count', true),
   restart: actionForm('Recover a machine', true),
-  crashItem: (scope: Scope, machine: string) => menuItem(new RegExp(`^Crash ${machine}`))(scope),
+  crashButton: (scope: Scope, machine: string) => nodeButton(`Crash ${machine}`)(scope),
   crashMachineItem: (scope: Scope, machine: string) => menuItem(new RegExp(`^Crash machine ${machine}`))(scope),
   openLayer: (scope: Scope, layer: string) => scope.locator(`[data-zoom="${layer}"]`),
   backToStack: (scope: Scope) => scope.getByRole('button', { name: 'Back to the whole stack' }),

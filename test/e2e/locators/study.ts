@@ -1,5 +1,5 @@
 // Controls of self-study mode, questions and tasks.
-import { button, byRole, type Scope } from './common.ts'
+import { button, byRole, nodeButton, type Scope } from './common.ts'
 
 export const study = {
   start: button('Study on your own'),
@@ -45,7 +45,7 @@ export const task = {
   riskCell: (scope: Scope, choice: string) => scope.locator(`[data-risk-cell="${choice}"]`),
   replicasSlider: byRole('slider', 'Replicas'),
   machine: (scope: Scope, name: string) => scope.locator(`svg [data-node="${name}"]`),
-  cutPower: (scope: Scope) => scope.getByRole('menuitem', { name: /^Cut power/ }),
+  cutPower: nodeButton('Cut power'),
   showSolution: button('Show a solution'),
   solved: (scope: Scope) => scope.locator('[data-solved="true"]'),
   metGoals: (scope: Scope) => scope.locator('[data-met="true"]'),

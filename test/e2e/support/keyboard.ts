@@ -13,3 +13,12 @@ export async function chooseByKeyboard(page: Page, item: Locator) {
   }
   await page.keyboard.press('Enter')
 }
+
+/** Presses a button of the focused toolbar with the arrow keys and Enter. */
+export async function pressToolbarButton(page: Page, button: Locator) {
+  await expect(async () => {
+    await page.keyboard.press('ArrowRight')
+    expect(await button.evaluate((element) => element === document.activeElement)).toBe(true)
+  }).toPass({ intervals: [0] })
+  await page.keyboard.press('Enter')
+}

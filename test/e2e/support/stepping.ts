@@ -16,7 +16,7 @@ export async function frameOf(page: Page): Promise<string> {
     // state.
     const describe = (element: Element): string => {
       const attributes = [...element.attributes]
-        .filter(({ name, value }) => !value.startsWith('radix-') && name !== 'data-meant')
+        .filter(({ name, value }) => !value.startsWith('radix-') && !['data-meant', 'data-draggable'].includes(name))
         .map(({ name, value }) => `${name}=${value}`)
         .sort()
       const inside = [...element.childNodes].map((child) =>
@@ -31,7 +31,7 @@ export async function frameOf(page: Page): Promise<string> {
 /** Selectors of the elements that make up a frame. */
 const FRAME_PARTS = [
   '[data-testid="narration"]',
-  'main [data-stage] svg',
+  'main [data-stage] svg:not([data-selection-actions] *)',
   '[data-card]',
   'section:has(> [data-procedure])',
   '[data-inspected]',

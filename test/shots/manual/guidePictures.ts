@@ -96,7 +96,7 @@ export const GUIDE_PICTURES: readonly Picture[] = [
         target: inFigure('[data-key-object]'),
         side: 'right',
         legend:
-          'The **figure** shows the nodes and the messages in flight. Click a message, or right-click a node, to change what happens next.',
+          'The **figure** shows the nodes and the messages in flight. Click a message or a node to change what happens next.',
       },
       {
         target: common.sidebar,

@@ -9,6 +9,7 @@ import {
   findCourseTopic,
   findCourseTopicOfScenario,
   listEntriesOfTopic,
+  listUnlistedScenariosOfTopic,
 } from '../../../src/labs/topics.ts'
 import { DHT_DESCRIPTIONS } from '../../../src/page-models/overlays/compare/dhtDescriptions.ts'
 import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
@@ -55,7 +56,7 @@ test('an example protocol belongs to the topic in its name, and any other protoc
 
 test('the catalog lists each scenario file, page and problem type exactly once', () => {
   const listed = COURSE_TOPICS.flatMap((topic) =>
-    [...listEntriesOfTopic(topic), ...(topic.unlisted ?? [])].map((name) => `${topic.lab}/${name}`),
+    [...listEntriesOfTopic(topic), ...listUnlistedScenariosOfTopic(topic)].map((name) => `${topic.lab}/${name}`),
   )
   // Every topic page offers the lab's blank scenario and the comparison of two runs.
   const existing = labs.flatMap(({ id, pages, blankScenario }) =>

@@ -147,7 +147,7 @@ test('an agent’s row shows which task refills a gap, and a waiting framework c
   ]
   const scenario = mesosScenario({ agents: [{ name: 'S1', cpus: 4, mem_gb: 8 }], frameworks }, [], { until_ms: 16_000 })
   const rows = buildOfferTimeChart(openedAt(recordedMesos(scenario)), { showsTasks: true }).rows
-  expect(rows.map(({ node }) => node)).toEqual([undefined, 'S1', 'MPI'])
+  expect(rows.map(({ node }) => node)).toEqual(['master', 'S1', 'MPI'])
   expect(rows[0].bars.map(({ isMark }) => isMark)).toEqual([true, true])
   expect(rows[1].bars.map(({ labels, slot }) => `${labels[0]} ${slot}`)).toEqual([
     'H1: 2 CPUs 0',

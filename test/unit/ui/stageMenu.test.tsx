@@ -48,12 +48,23 @@ test.each([
   expect(listMenuItems()).toEqual(items)
 })
 
-test('a long press on a block opens the menu of its node', () => {
+function pressLong(drift: number) {
   renderFigure()
   vi.useFakeTimers()
-  fireEvent.pointerDown(screen.getByTestId('unfinished'), { pointerType: 'touch' })
+  const [block, finger] = [screen.getByTestId('unfinished'), { pointerType: 'touch', isPrimary: true, buttons: 1 }]
+  fireEvent.pointerDown(block, { ...finger, clientX: 0, clientY: 0 })
+  fireEvent.pointerMove(block, { ...finger, clientX: drift, clientY: 0 })
   act(() => void vi.advanceTimersByTime(500))
+}
+
+test('a long press on a block opens the menu of its node, even if the finger trembles', () => {
+  pressLong(3)
   expect(listMenuItems()).toEqual(['Crash'])
+})
+
+test('a finger that slides away opens no menu', () => {
+  pressLong(30)
+  expect(screen.queryByRole('menu')).toBeNull()
 })
 
 test('the menu key on a selected block opens the menu of its node', () => {

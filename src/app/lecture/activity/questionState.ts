@@ -73,6 +73,13 @@ export const formatQuestionKey = ({ claim, choices }: LectureQuestion): string =
 export const getQuestionState = (question: LectureQuestion, states = useQuestionStates.getState()): QuestionState =>
   states[formatQuestionKey(question)] ?? UNANSWERED
 
+/** Whether the answer is on screen. A class sees it in the last phase of the poll, and a student after choosing. */
+export function isAnswerRevealed(question: LectureQuestion, isPresenting: boolean): boolean {
+  if (question.hasAnswerScreen) return question.isAnswerScreen
+  const { phase, picked } = getQuestionState(question)
+  return isPresenting ? phase === REVEAL_PHASE : picked !== undefined
+}
+
 export function updateQuestionState(question: LectureQuestion, change: Partial<QuestionState>): void {
   const before = getQuestionState(question)
   const { phase = before.phase } = change

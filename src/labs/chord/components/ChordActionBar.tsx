@@ -1,6 +1,5 @@
 import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type { ChordOperation } from '../../../protocols/chord/messages.ts'
-import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
@@ -17,6 +16,7 @@ import {
 } from '../../dht/hashedNames.ts'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { defaultContactNode, listJoinedChordNodes } from '../model/contacts.ts'
+import { canJoinStabilize } from '../model/ringGestures.ts'
 import { isShallowEqualList } from '../model/ringSnapshot.ts'
 import { OTHER_ACTIONS_TOGGLE } from '../model/ringToggles.ts'
 import type { ChordFrame } from '../typedRun.ts'
@@ -35,10 +35,9 @@ interface ChordActionBarProps {
 
 /** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
 export function ChordActionBar({ scenario, frame, selected }: ChordActionBarProps) {
-  const { config, goal, allowed } = scenario
+  const { config } = scenario
   const task = useLectureTask()
-  // In a task or a challenge, stabilization is the student's job. Periodic stabilization needs no help.
-  const hasStabilizationChoice = !(task || goal || allowed || chordSettingsOf(scenario).periods?.stabilize)
+  const hasStabilizationChoice = !config.autoRepair && canJoinStabilize(scenario, task !== undefined)
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
   const latest = findLatestLookup(frame) as ChordOperation | undefined
   const routing = latest?.routing ?? config.routing

@@ -5,6 +5,7 @@ import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { HeldChildren } from '../../../ui/stage/HoldStillDuringAnimation.tsx'
 import { isFingerTableLong } from '../layout/fingerTableLayout.ts'
 import type { FingerIndexRange } from '../model/fingerRows.ts'
+import { buildFingerTableForPreview } from '../model/fingerTable.ts'
 import { findCurrentWrongLookupResult } from '../model/lookupComparison.ts'
 import { findFinishedLookupDistances, findLookupDistances } from '../model/lookupDistances.ts'
 import { describeWrongLookup } from '../model/wrongLookupResult.ts'
@@ -18,6 +19,7 @@ import { HopCountHistogram } from './HopCountHistogram.tsx'
 import { KeysPerMachineChart } from './KeysPerMachineChart.tsx'
 import { LookupPathComparisonPanel } from './LookupPathComparisonPanel.tsx'
 import { LookupSuccessRateNotice } from './LookupSuccessRateNotice.tsx'
+import { useDraggedLookup } from './ring/keyDrag.tsx'
 import { SuccessorListPanel } from './successor-lists/SuccessorListPanel.tsx'
 
 /** Three cards and a notice below them need this height. */
@@ -33,13 +35,18 @@ interface ChordAsideProps {
 
 /** The panel or the node cards beside the ring, and the notice about a wrong result or about crashed nodes. */
 export function ChordAside({ scene, opened, onPointAtFingers }: ChordAsideProps) {
-  const { frame, focus, toggles, clicked, broken, aside, slots, fingers, comparison, hasNotes, holdsCards } = scene
+  const { frame, focus, toggles, clicked, broken, aside, slots, comparison, hasNotes, holdsCards } = scene
   const {
     panel: kind,
     shapes: { viewport },
   } = scene
   const { scenario } = opened
   const { bits } = scenario.config
+  const dragged = useDraggedLookup()
+  const isPreview =
+    dragged !== undefined && scenario.config.routing === 'finger' && (kind === 'fingers' || kind === 'comparison')
+  const fingers = isPreview ? buildFingerTableForPreview(opened.frame, focus, dragged, bits) : scene.fingers
+  const showsDistances = toggles.distances && !isPreview && !scene.settled
   // If any fact of the outcome has a note, the notes replace the cards.
   const facts = hasNotes ? outcomeTableOf(opened).rows : []
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
@@ -70,7 +77,7 @@ export function ChordAside({ scene, opened, onPointAtFingers }: ChordAsideProps)
       data-short-aside={cardSize !== 'full' || undefined}
     >
       {/* If there is space for only one thing, a wrong result matters most. */}
-      {isFull && warning ? (
+      {isFull && warning && !isPreview ? (
         warning
       ) : fingers ? (
         <FingerTablePanel
@@ -79,10 +86,10 @@ export function ChordAside({ scene, opened, onPointAtFingers }: ChordAsideProps)
           frame={frame}
           panel={aside}
           hasIntervals={toggles.fingerIntervals}
-          notice={notice}
-          distances={toggles.distances ? findLookupDistances(frame, 2 ** bits) : undefined}
+          notice={!isPreview && notice}
+          distances={showsDistances ? findLookupDistances(frame, 2 ** bits) : undefined}
           finished={
-            toggles.distances && clicked === undefined && isFingerTableLong(fingers.table)
+            showsDistances && clicked === undefined && isFingerTableLong(fingers.table)
               ? findFinishedLookupDistances(frame, 2 ** bits)
               : undefined
           }

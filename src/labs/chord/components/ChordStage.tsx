@@ -4,7 +4,6 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { toScreenPoint } from '../../../scene/graphics/figureSpace.ts'
 import type { SceneInput } from '../../../scene/sceneInput.ts'
 import { useCamera } from '../../../store/cameraStore.ts'
-import { useLectureTask } from '../../../store/presentedStop.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
 import { FigureSpaceContext } from '../../../ui/marks/FigureHtmlBox.tsx'
@@ -16,6 +15,7 @@ import { useScene } from '../../../ui/stage/useScene.ts'
 import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { ZoomButtons } from '../../../ui/stage/zoom/ZoomButtons.tsx'
+import { withoutStepMarks } from '../layout/gestureShapes.ts'
 import { hasFingerRuler } from '../layout/ringMeasurements.ts'
 import { findRingNodeAtPoint } from '../layout/ringShapes.ts'
 import type { FingerIndexRange } from '../model/fingerRows.ts'
@@ -26,12 +26,16 @@ import { ChordActionBar } from './ChordActionBar.tsx'
 import { ChordAside } from './ChordAside.tsx'
 import styles from './ChordStage.module.css'
 import { ChordTableView } from './ChordTableView.tsx'
-import { getChordNodeMenuItems, getChordTaskMenuItems } from './nodeMenuItems.ts'
+import { getChordNodeMenuItems } from './nodeMenuItems.ts'
+import { DraggedKeyRange, KeyHandle } from './ring/keyDrag.tsx'
 import { MachineKeyRangeArcs } from './ring/MachineKeyRangeArcs.tsx'
+import { ClickableRing } from './ring/newNode.tsx'
 import { createRingNodeDragBehavior, getMoveNodeMenuItems } from './ring/nodeDrag.tsx'
 import { RingCanvas } from './ring/RingCanvas.tsx'
 import { RingFigure } from './ring/RingFigure.tsx'
+import { RingKeyboardHandles } from './ring/RingKeyboardHandles.tsx'
 import { useRingCamera } from './ring/useRingCamera.ts'
+import { useRingGestures } from './ring/useRingGestures.ts'
 import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'
 
 /** The Chord stage: the ring with its finger table or node cards, the action bar and the chosen view. */
@@ -69,14 +73,19 @@ function Stage({ opened }: { opened: ChordRun }) {
     isMutated,
   })
   useRingCamera(stage, scene)
-  const isTask = useLectureTask() !== undefined
+  const { findAddAction, lookup, keyHandle, isKeyDragged, keyboardHandles, getGripBehavior } = useRingGestures(
+    opened,
+    scene,
+    input,
+  )
   const inspected = stage.selected as DhtId | undefined
   const actions = useMemo(
     () => <ChordActionBar scenario={scenario} frame={opened.frame} selected={inspected} />,
     [scenario, opened.frame, inspected],
   )
 
-  const { space, ring, shapes, selected, isMovable, summaryWidth } = scene
+  const shapes = isKeyDragged ? withoutStepMarks(scene.shapes, lookup?.from) : scene.shapes
+  const { space, ring, selected, isMovable, summaryWidth } = scene
   const { viewport, newcomer } = shapes
   const { ids } = viewport.snapshot
   const corner = toScreenPoint(space, { x: ring.bounds.right, y: ring.bounds.bottom })
@@ -92,33 +101,42 @@ function Stage({ opened }: { opened: ChordRun }) {
       ids={ids}
       moment={moment}
       overlay={<PartitionOutlines stage={stage} frame={frame} />}
-      menuOf={(id) =>
-        (isTask && getChordTaskMenuItems(id as DhtId, frame, scenario)) || [
-          ...getChordNodeMenuItems(id as DhtId, opened.frame, scenario),
-          ...(toggles.table ? [] : getMoveNodeMenuItems(shapes, id as DhtId)),
-        ]
-      }
-      getDragBehavior={(target) =>
+      menuOf={(id) => [
+        ...getChordNodeMenuItems(id as DhtId, opened.frame, scenario),
+        ...(toggles.table ? [] : getMoveNodeMenuItems(shapes, id as DhtId)),
+      ]}
+      getDragBehavior={(target) => {
+        if ('grip' in target) return getGripBehavior(target.grip)
         // On a ring that can be panned, dragging normally moves the view. The user must select a node before dragging
         // it.
-        !toggles.table && 'node' in target && (!isMovable || target.node === chosen)
+        return !toggles.table && 'node' in target && (!isMovable || target.node === chosen)
           ? createRingNodeDragBehavior(shapes, target.node as DhtId)
           : undefined
-      }
+      }}
       background={size && viewport.usesCanvas && <RingCanvas {...{ viewport, space, size, toggles }} />}
       nodeUnder={isMovable ? (at) => findRingNodeAtPoint(shapes, at) : undefined}
       onHover={viewport.usesCanvas ? (id) => setHovered(id as DhtId | undefined) : undefined}
       staticShapes={
-        <g data-key-object={scene.fingers ? undefined : true}>
-          <RingFigure
-            marks={shapes}
-            chosen={scene.clicked}
-            running={scene.running}
-            onPointAtFingers={scene.fingers && pointAtFingers}
-            // A ring on a canvas has too many machines to tell apart by color.
-            beneath={viewport.usesCanvas || <MachineKeyRangeArcs world={frame} {...{ viewport, scenario }} />}
-          />
-        </g>
+        <ClickableRing box={stage.box} shapes={shapes} findAction={findAddAction} addsAtOnce={input.canBuild}>
+          <g data-key-object={scene.fingers ? undefined : true}>
+            <RingFigure
+              marks={shapes}
+              chosen={isKeyDragged ? undefined : scene.clicked}
+              running={isKeyDragged ? undefined : scene.running}
+              onPointAtFingers={scene.fingers && pointAtFingers}
+              beneath={
+                <>
+                  {/* A ring on a canvas has too many machines to tell apart by color. */}
+                  {viewport.usesCanvas || <MachineKeyRangeArcs world={frame} {...{ viewport, scenario }} />}
+                  {isKeyDragged && <DraggedKeyRange shapes={shapes} frame={opened.frame} />}
+                </>
+              }
+              keyHandle={
+                keyHandle && <KeyHandle handle={keyHandle} headingSize={ring.sizes.text} isDragged={isKeyDragged} />
+              }
+            />
+          </g>
+        </ClickableRing>
       }
       messages={shapes.messages}
       tableView={
@@ -128,9 +146,10 @@ function Stage({ opened }: { opened: ChordRun }) {
     >
       {ids.length === 0 && !frame.next && (
         <p className={styles.empty} style={{ left: centre.x, top: centre.y, width: 1.5 * ring.radius }}>
-          The ring is empty. Add a node, or type a list of nodes in Settings.
+          The ring is empty. Click it to add a node, or type a list of nodes in Settings.
         </p>
       )}
+      {size && <RingKeyboardHandles handles={keyboardHandles} />}
       {size && (
         <FigureSpaceContext value={scene.textSpace}>
           <ChordAside scene={scene} opened={opened} onPointAtFingers={pointAtFingers} />

@@ -1,5 +1,6 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type {
   ChordMaintenanceProcedure,
@@ -12,7 +13,9 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { mainView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import { asPrimaryItem, buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import { findLookupToVary, type VariedLookup } from '../model/ringGestures.ts'
+import type { ChordFrame } from '../typedRun.ts'
 
 const HINTS = {
   crash: 'Stop the node without warning its neighbors',
@@ -20,7 +23,7 @@ const HINTS = {
 }
 
 /** The maintenance operations besides stabilize. Each is offered only if the protocol variant has it. */
-const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, Pick<MenuItem, 'label' | 'hint'>>> = {
+const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, { label: string; hint: string }>> = {
   fixFingers: { label: 'Fix fingers', hint: 'Refresh every entry of the finger table' },
   checkPredecessor: {
     label: 'Check predecessor',
@@ -31,54 +34,76 @@ const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, Pick<MenuItem
 }
 
 /** Returns the items of a node's menu at the current step. */
-export function getChordNodeMenuItems(node: DhtId, world: World<ChordState>, scenario: ChordScenario): MenuItem[] {
+export function getChordNodeMenuItems(node: DhtId, world: ChordFrame, scenario: ChordScenario): MenuItem[] {
   const buttons = getChordInspectorActions(node, world)
   if (!isNodeUp(world, node)) return buttons
   const hasNoSuccessor = world.state(node)?.successor === null
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
+  // Update only affects a successor that is down, and reconcile needs a reply from the successor, so one entry is enough.
+  verbs.delete(isSuccessorReachable(node, world) ? 'update' : 'reconcile')
   const maintenanceItems = [...verbs].flatMap((verb): MenuItem[] => {
     const item = MAINTENANCE_ITEMS[verb]
-    return item ? [{ ...item, disabled: hasNoSuccessor, run: () => performAction({ do: verb, node }) }] : []
+    if (item === undefined) return []
+    return [{ ...createActionMenuItem(item.label, item.hint, { do: verb, node }), disabled: hasNoSuccessor }]
   })
-  // The first button is "Stabilize", so the other maintenance operations follow it.
-  return [...repeatLookupItems(node, world, scenario), ...buttons.toSpliced(1, 0, ...maintenanceItems)]
+  return [
+    ...listLookupItems(node, world, scenario).map(asPrimaryItem),
+    ...buttons.filter(({ isPrimary }) => isPrimary),
+    ...buttons.filter(({ isPrimary }) => !isPrimary),
+    ...maintenanceItems,
+  ]
 }
 
-/** Returns only the actions that a chapter's task allows, without hints, so that the menu does not cover the ring. */
-export function getChordTaskMenuItems(
-  node: DhtId,
-  world: World<ChordState>,
-  { allowed = [] }: ChordScenario,
-): MenuItem[] | undefined {
-  const items = getChordInspectorActions(node, world).filter(({ label }) =>
-    allowed.some((move) => move.do === label.toLowerCase()),
+function isSuccessorReachable(node: DhtId, world: ChordFrame): boolean {
+  const successor = world.state(node)?.successor
+  return (
+    successor == null ||
+    (isNodeUp(world, successor) && !areSeparatedByPartition(world.networkPartition, node, successor))
   )
-  return items.length > 0 ? items.map((item) => ({ ...item, hint: undefined })) : undefined
+}
+
+/** Returns an item that looks up the key of the latest request from this node, or repeats the node's lookup of that key. */
+function listLookupItems(node: DhtId, frame: ChordFrame, scenario: ChordScenario): MenuItem[] {
+  const lookup = findLookupToVary(frame, scenario.config.bits)
+  if (lookup === undefined || frame.state(node)?.successor === null) return []
+  const hint = `Start a lookup of key ${lookup.key} at this node`
+  return [
+    createRepeatLookupItem(node, lookup.key, frame, scenario) ??
+      createLookupItem('Look up from here', hint, { ...lookup, from: node }),
+  ]
+}
+
+function createLookupItem(label: string, hint: string, action: VariedLookup): MenuItem {
+  return {
+    label,
+    hint,
+    action,
+    run() {
+      // Otherwise the side panel would keep the selected node's finger table instead of following the lookup.
+      mainView.getState().select(undefined)
+      performAction(action)
+    },
+  }
 }
 
 /**
  * Returns an item that repeats the node's latest lookup with the other routing method, so that the user can compare the
- * two.
+ * two. Returns undefined unless that lookup was for `key`.
  */
-function repeatLookupItems(node: DhtId, world: World<ChordState>, scenario: ChordScenario): MenuItem[] {
+function createRepeatLookupItem(
+  node: DhtId,
+  key: DhtId,
+  world: World<ChordState>,
+  scenario: ChordScenario,
+): MenuItem | undefined {
   const latest = world.operations.findLast((operation) => operation.node === node)?.description as
     | ChordOperation
     | undefined
-  if (latest?.do !== 'lookup') return []
-  const { key, routing = chordSettingsOf(scenario).routing } = latest
+  if (latest?.do !== 'lookup' || latest.key !== key) return undefined
+  const { routing = chordSettingsOf(scenario).routing } = latest
   const other: ChordRoutingMethod = routing === 'finger' ? 'successor' : 'finger'
-  return [
-    {
-      label: `Look up key ${key} with ${other}s`,
-      hint: 'Compare how many hops the lookup takes with finger tables and with successors only',
-      run() {
-        // Clear the selection. Otherwise the side panel would show the selected node's finger table instead of the two
-        // lookups.
-        mainView.getState().select(undefined)
-        performAction({ do: 'lookup', key, from: node, routing: other })
-      },
-    },
-  ]
+  const hint = 'Compare how many hops the lookup takes with finger tables and with successors only'
+  return createLookupItem(`Look up key ${key} with ${other}s`, hint, { do: 'lookup', key, from: node, routing: other })
 }
 
 /** Returns the most common node actions, which the inspector shows as buttons. */
@@ -90,7 +115,7 @@ export function getChordInspectorActions(node: DhtId, world: World<ChordState>):
   const leaveHint = 'Transfer this node’s keys to its successor, inform its neighbors and leave the ring'
   return buildNodeMenu(world, node, HINTS, (crash) => [
     { ...createActionMenuItem('Stabilize', stabilizeHint, { do: 'stabilize', node }), disabled: hasNoSuccessor },
-    createActionMenuItem('Leave', leaveHint, { do: 'leave', node }),
     crash,
+    { ...createActionMenuItem('Leave', leaveHint, { do: 'leave', node }), isPrimary: true },
   ])
 }

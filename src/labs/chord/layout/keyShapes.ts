@@ -3,13 +3,19 @@ import { keysTransferredByMessage } from '../../../protocols/chord/state.ts'
 import { type DhtId, inHalfOpenInterval } from '../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { distance, type Point } from '../../../scene/graphics/geometry.ts'
-import { clockwiseAngle, ringAngleAtId, ringPointAtAngle, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import {
+  clockwiseAngle,
+  type RingLayout,
+  ringAngleAtId,
+  ringPointAtAngle,
+  ringPointAtId,
+} from '../../../scene/graphics/ringGeometry.ts'
 import { keyRangeBandSvgPath } from '../../dht/ring/ringSizes.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
 import { findOpeningRequest } from '../model/lookupDistances.ts'
 import { getKeyRangeStart, listStoredRingKeys } from '../model/ringSnapshot.ts'
 import type { ShadedInterval } from '../model/stepInterval.ts'
-import type { RingWithPositionedNodes } from './nodeShapes.ts'
+import type { RingNodeShape, RingWithPositionedNodes } from './nodeShapes.ts'
 import type { RingViewport } from './ringViewport.ts'
 
 /** The arc of the ring that a node owns. */
@@ -107,18 +113,22 @@ export function layOutRingKeys(
   if (target?.isKey) tones.set(target.key, 'target')
   else if (target && !tones.has(target.key) && frame.status(target.key) === undefined)
     tones.set(target.key, 'identifier')
-  const circles = nodes.filter(({ hasLabelInside }) => hasLabelInside)
-  return Array.from(tones, ([key, tone]) => {
-    const onRing = ringPointAtId(layout, key)
-    const clearance = 6
-    const node = circles.find(({ at, radius }) => distance(at, onRing) < radius + clearance)
-    if (!node) return { key, tone, at: onRing }
-    const depth = node.radius + clearance - distance(node.at, onRing)
-    // A key that only touches a node slides along the ring, and a key below the node moves outside the ring.
-    if (depth > clearance) return { key, tone, at: ringPointAtId(layout, key, node.radius + clearance) }
-    const direction = clockwiseAngle(layout, node.id, key) < Math.PI ? 1 : -1
-    return { key, tone, at: ringPointAtAngle(layout, ringAngleAtId(layout, key) + (direction * depth) / layout.radius) }
-  })
+  return Array.from(tones, ([key, tone]) => ({ key, tone, at: placeKeyBesideNodes(layout, nodes, key) }))
+}
+
+/** Returns a key's position on the ring, or a point nearby if a node would hide the key. */
+export function placeKeyBesideNodes(layout: RingLayout, nodes: readonly RingNodeShape[], key: DhtId): Point {
+  const onRing = ringPointAtId(layout, key)
+  const clearance = 6
+  const node = nodes.find(
+    ({ at, radius, hasLabelInside }) => hasLabelInside && distance(at, onRing) < radius + clearance,
+  )
+  if (!node) return onRing
+  const depth = node.radius + clearance - distance(node.at, onRing)
+  // A key that only touches a node slides along the ring, and a key below the node moves outside the ring.
+  if (depth > clearance) return ringPointAtId(layout, key, node.radius + clearance)
+  const direction = clockwiseAngle(layout, node.id, key) < Math.PI ? 1 : -1
+  return ringPointAtAngle(layout, ringAngleAtId(layout, key) + (direction * depth) / layout.radius)
 }
 
 /** Returns half the width of a key's diamond. The diamonds are smaller on a ring with many keys. */

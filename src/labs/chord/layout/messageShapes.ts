@@ -73,7 +73,7 @@ const MIN_GAP_FOR_HOP = 24
 
 /** On a ring of dots, short hops are scallops. So are all hops of a walk along successors, so that they look alike. */
 export function layOutCompletedHopArrows(
-  { frame, layout, snapshot, radiusOf, clip }: RingWithPositionedNodes,
+  { frame, layout, snapshot, radiusOf, clip }: Omit<RingWithPositionedNodes, 'focus' | 'nodes'>,
   hops: readonly ForwardedRequestHop[],
   isNumbered: boolean,
 ): CompletedHopArrow[] {

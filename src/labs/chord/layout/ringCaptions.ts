@@ -41,7 +41,7 @@ import type { RingViewport } from './ringViewport.ts'
 /** The places for a caption along a line, as fractions of its length, best first. */
 const LINE_FRACTIONS = [0.55, 0.65, 0.45, 0.75, 0.35, 0.25, 0.85] as const
 /** With more hops or highlighted keys than this, their captions would clutter the figure. */
-const MAX_CAPTIONS_OF_A_KIND = 8
+export const MAX_CAPTIONS_OF_A_KIND = 8
 /** In a smaller ring, the labels of the ticks would fill the whole inside. */
 const MIN_RADIUS_FOR_SCALE = 116
 /** The sector of a smaller ring has space for only one example of the keys that the step leaves alone. */
@@ -180,7 +180,7 @@ function labelDistance({ distance, tone, line }: MeasuringArc & { line: Line }):
   return texts.map((text) => ({ text, tone, anchors: anchorsAlong(line, [0, ...LINE_FRACTIONS]), gap: 9 }))
 }
 
-function labelHop(
+export function labelHop(
   { hop, reason, label, isCramped, line }: Partial<CompletedHopArrow> & { line: Line },
   isNumbered: boolean,
 ): CaptionOptions {

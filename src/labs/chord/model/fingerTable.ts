@@ -11,6 +11,8 @@ import {
   getFingersTriedForNextHop,
 } from './fingerSearch.ts'
 import { findLookupDistances } from './lookupDistances.ts'
+import { findFingerOfHop, followsSuccessorList, type LookupPreview } from './lookupPreview.ts'
+import type { SettledRing } from './settledRing.ts'
 
 /** The fingers whose rows, intervals and arrows are highlighted together. */
 export interface FingerHighlight extends FingerIndexRange {
@@ -31,6 +33,8 @@ export interface FingerTableModel {
   readonly search: { readonly key: DhtId; readonly results: ReadonlyMap<number, FingerCheckResult> } | undefined
   /** The key that the fingers are compared with. It stays for a whole lookup, so that the columns hold still. */
   readonly soughtKey: DhtId | undefined
+  /** The entry of the successor list that a lookup follows in place of a finger. */
+  readonly usedSuccessor?: DhtId | undefined
   /** The fingers that this step changes or uses. */
   readonly highlight: FingerHighlight | undefined
 }
@@ -65,6 +69,33 @@ export function buildFingerTableModel(
   const table = { owner, rows, stale, search, soughtKey: search?.key ?? lookup?.key }
   if (first >= 0) return { ...table, highlight: { first, last, tone: 'changed' } }
   return { ...table, highlight: used === undefined ? undefined : { first: used, last: used, tone: 'used' } }
+}
+
+/** Returns the table of a previewed lookup's starting node, with the search for the first hop. */
+export function buildFingerTableForPreview(
+  frame: ChordFrame,
+  focus: DisplayedStepDetails,
+  { from, key, hops: [hop] }: LookupPreview,
+  bits: number,
+): FingerTableWithHighlight {
+  const { rows, stale } = buildFingerTableModel(frame, { ...focus, changes: [] }, from, bits)
+  const used = hop && findFingerOfHop(hop)
+  const tested = (hop?.tested ?? []).filter(({ result }) => result !== 'yes' || used !== undefined)
+  const tries = new Map(tested.map(({ node, result }) => [node, result]))
+  const search = { key, results: getFingerCheckResults(rows, { key, tries }) }
+  const highlight = used === undefined ? undefined : ({ first: used, last: used, tone: 'used' } as const)
+  const usedSuccessor = hop && followsSuccessorList(hop) ? hop.next : undefined
+  return { table: { owner: from, rows, stale, search, soughtKey: key, highlight, usedSuccessor }, highlight }
+}
+
+export function buildFingerTableOfSettledRing(
+  frame: ChordFrame,
+  { focus, subject, lookup }: SettledRing,
+  bits: number,
+): FingerTableModel {
+  if (lookup) return buildFingerTableForPreview(frame, focus, lookup, bits).table
+  const table = buildFingerTableModel(frame, focus, subject, bits)
+  return { ...table, search: undefined, soughtKey: undefined, highlight: undefined }
 }
 
 export const fingerRangesOverlap = (a: FingerIndexRange, b: FingerIndexRange): boolean =>

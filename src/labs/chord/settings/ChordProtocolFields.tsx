@@ -10,6 +10,7 @@ const VARIANTS = { lecture: 'Lecture slides', paper: 'Chord paper (2003)', corre
 const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
 const FINGER_RULES = { beforeKey: 'Before the key', atMostKey: 'At or before the key' } as const
 const FIRST_FINGERS = { '0': 'From 0', '1': 'From 1' } as const
+const REPAIRS = { manual: 'Manual', automatic: 'Automatic' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 
 /** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
@@ -52,6 +53,12 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
           </>
         )}
         <LabeledSelect label="Lookup style" options={MODES} {...bind('mode', 'the lookup style')} />
+        <LabeledSelect
+          label="Repair after a change"
+          options={REPAIRS}
+          value={config.autoRepair ? 'automatic' : 'manual'}
+          onChange={(repair) => editChordConfig('the repair', () => ({ autoRepair: repair === 'automatic' }))}
+        />
       </SecondarySettings>
       <NumberStepper
         label="Successor list"

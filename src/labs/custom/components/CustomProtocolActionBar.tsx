@@ -7,6 +7,7 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
 import { formatCommandLabel } from '../model/commandLabel.ts'
@@ -60,10 +61,14 @@ export function CustomProtocolActionBar({ model: { frame, module } }: { model: C
       initialSide={module.nodes.slice(0, 1)}
     />
   )
+  const createFault = (label: string, nodes: readonly string[], verb: string) => ({
+    label,
+    element: <FaultActions key={verb}>{createNodeForm(label, nodes, { do: verb }).element}</FaultActions>,
+  })
   const actions = [
     ...module.commands.map(createCommand),
-    createNodeForm('Crash a node', up, { do: 'crash' }),
-    createNodeForm('Recover a node', down, { do: 'recover' }),
+    createFault('Crash a node', up, 'crash'),
+    createFault('Recover a node', down, 'recover'),
     { label: PARTITION_FORM_LABEL, element: partition },
   ]
   const buttonCount =

@@ -1,7 +1,10 @@
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import { asPrimaryItem, buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { formatCommandLabel } from '../model/commandLabel.ts'
 import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
+
+/** The third button is Crash. */
+const MAX_PRIMARY_COMMANDS = 2
 
 const HINTS = {
   crash: 'The node loses its timers and every field that is not durable',
@@ -19,5 +22,8 @@ export function buildCustomProtocolNodeMenu(node: string, { frame, module }: Cus
         name,
       }),
     )
-  return buildNodeMenu(frame, node, HINTS, (crash) => [...commands, crash])
+  return buildNodeMenu(frame, node, HINTS, (crash) => [
+    ...commands.map((item, i) => (i < MAX_PRIMARY_COMMANDS ? asPrimaryItem(item) : item)),
+    crash,
+  ])
 }

@@ -61,7 +61,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
       {blockShapes?.map((block) => (
         <g
           key={block.id}
-          data-node={drawing.canSelectReplicas ? block.id : undefined}
+          data-node={drawing.canSelectParts ? block.id : undefined}
           data-block={`${block.id} ${name}`}
           data-look={block.status}
         >

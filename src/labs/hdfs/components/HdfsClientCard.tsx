@@ -1,12 +1,14 @@
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
+import { layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/fitText.ts'
 import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
 import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
+import { leftOfAddButton } from '../layout/addButtons.ts'
 import type { FileStripShape } from '../layout/clientFiles.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
 import { NOTE_LINE_HEIGHT } from '../layout/hdfsLayout.ts'
@@ -46,13 +48,19 @@ export function HdfsClientCard({ drawing }: { drawing: HdfsRacksScene }) {
     failure &&
     firstTextThatFits([failure, failure.replace(` of ${lastRequest?.file}`, ''), 'request failed'], footer.width, 13)
   const footnote = data || summary || reason || firstTextThatFits(hints, footer.width, 13) || ''
+  const title = clientHost === undefined ? 'Client' : `Client on ${clientHost}`
+  const noteBox = leftOfAddButton(
+    layOutCard(layout.client, { title, density: layout.density }).note,
+    drawing.addFileButton,
+  )
+  const notes = requestLines ? [] : [words, words.replace(` ${lastRequest?.file}`, '')]
   return (
     <FigureCard
       {...describeNodeCard(drawing, MAPREDUCE_CLIENT, { host: clientHost })}
       box={layout.client}
       density={layout.density}
-      title={clientHost === undefined ? 'Client' : `Client on ${clientHost}`}
-      note={requestLines ? [] : [words, words.replace(` ${lastRequest?.file}`, '')]}
+      title={title}
+      note={firstTextThatFits(notes, noteBox.width, layout.density.textSize)}
       noteStyle={SUBTITLE_STYLE}
       tooltip={[lastRequest?.words, lastRequest?.detail].filter(Boolean).join(': ')}
     >

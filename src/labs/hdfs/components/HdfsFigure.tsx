@@ -1,16 +1,14 @@
 import { memo } from 'react'
 
-import { capitalize } from '../../../engine/text/plural.ts'
-
-import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import { ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
-import { formatRackName } from '../model/placementReasons.ts'
 import type { HdfsRacksScene } from '../scene.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
 import { HdfsClientCard } from './HdfsClientCard.tsx'
 import { HdfsCorridor, HdfsSlowLinks } from './HdfsCorridor.tsx'
+import { HdfsRack } from './HdfsRack.tsx'
 import { NamenodeBox } from './NamenodeBox.tsx'
 import { RackParts } from './RackParts.tsx'
+import { ReplicaCallouts } from './ReplicaCallouts.tsx'
 
 /**
  * Draws the static part of HDFS: the client with its files, the namenode with its metadata, the racks below, and the
@@ -21,13 +19,7 @@ export const HdfsFigure = memo(function HdfsFigure({ scene }: { scene: HdfsRacks
   return (
     <>
       <g data-key-object>
-        {scene.toggles.racks &&
-          layout.racks.map(({ name, label, ...box }) => (
-            <g key={name} data-rack={name}>
-              <rect fill="var(--page)" {...box} rx={Math.min(14, box.width / 12)} />
-              <BoxText box={label} text={[capitalize(formatRackName(name)), name]} weight={600} />
-            </g>
-          ))}
+        {scene.toggles.racks && layout.racks.map((rack) => <HdfsRack key={rack.name} rack={rack} drawing={scene} />)}
         <HdfsSlowLinks drawing={scene} />
         <RackParts drawing={scene} />
         {layout.hasClient && <HdfsClientCard drawing={scene} />}
@@ -36,6 +28,7 @@ export const HdfsFigure = memo(function HdfsFigure({ scene }: { scene: HdfsRacks
           <DatanodeCard key={mark.name} mark={mark} drawing={scene} />
         ))}
         <HdfsCorridor drawing={scene} />
+        {scene.callouts.length > 0 && <ReplicaCallouts drawing={scene} />}
       </g>
       {placement && <ReplicaPlacementBoard {...placement} drawing={scene} />}
     </>

@@ -1,5 +1,5 @@
 import { namesOfItems } from '../../../engine/text/collections.ts'
-import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
@@ -15,13 +15,15 @@ import { findDiagramArea } from '../../mapreduce/diagrams/ScaledDiagram.tsx'
 import { selectMovesOfHdfs } from '../../mapreduce/model/mainMoves.ts'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { HdfsActionBar } from '../controls/HdfsActionBar.tsx'
+import { HdfsAddButtons } from '../controls/HdfsAddButtons.tsx'
 import { useIsRaceAgainstRepair } from '../controls/HdfsWaitControl.tsx'
-import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
+import { buildHdfsMenu } from '../controls/menuItems.ts'
 import { BlockSizeChart } from '../diagrams/BlockSizeChart.tsx'
 import { HadoopClusterDiagram } from '../diagrams/HadoopClusterDiagram.tsx'
 import { PipelineRaceChart } from '../diagrams/PipelineRaceChart.tsx'
 import { RepairTimeChart } from '../diagrams/RepairTimeChart.tsx'
 import { buildHdfsViewModel } from '../model/hdfsViewModel.ts'
+import { idOfRack } from '../model/rackId.ts'
 import { RACING_BLOCK } from '../model/repairHistory.ts'
 import { buildHdfsScene } from '../scene.ts'
 import { HdfsFigure } from './HdfsFigure.tsx'
@@ -34,14 +36,17 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const views = useViewsOfJob(opened)
   const input = useSceneInput(opened, stage, frame)
   const followedBlock = useIsRaceAgainstRepair(opened.scenario) ? RACING_BLOCK : undefined
-  const scene = useScene(buildHdfsScene, input, followedBlock)
+  const task = useLectureTask()
+  const hasLimitedMoves = task !== undefined || opened.scenario.allowed !== undefined
+  const scene = useScene(buildHdfsScene, input, followedBlock, hasLimitedMoves)
   const { config, chosen } = input
   const { viewModel, blocks, space } = scene
-  const task = useLectureTask()
   const racks = scene.kind === 'racks' ? scene : undefined
   useMainMoveSelector(racks ? selectMovesOfHdfs : selectStatesWithoutMessages)
   const Actions = config.input === undefined ? HdfsActionBar : JobActionBar
   const datanodes = namesOfItems(viewModel.datanodes)
+  const rackIds = racks?.canSelectParts && racks.toggles.racks ? namesOfItems(viewModel.racks).map(idOfRack) : []
+  const masters = scene.kind === 'cluster' ? [MAPREDUCE_MASTER] : []
   const size = space
   function drawScene() {
     switch (scene.kind) {
@@ -66,17 +71,17 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       views={views}
       subject={racks?.hops.some(({ transfer }) => transfer.isAcknowledging) && 'message'}
       label={`HDFS with ${datanodes.length} datanodes and ${blocks.length} blocks`}
-      ids={[MAPREDUCE_CLIENT, NAMENODE, ...datanodes, ...blocks]}
+      ids={[MAPREDUCE_CLIENT, NAMENODE, ...masters, ...datanodes, ...rackIds, ...blocks]}
       moment={moment}
       menuTitle={String}
       overlay={<PartitionOutlines stage={stage} frame={frame} />}
-      menuOf={(id) =>
-        buildHdfsNodeOrBlockMenu(String(id), opened.frame, buildHdfsViewModel(opened.frame, config), task)
-      }
+      menuOf={(id) => buildHdfsMenu(String(id), opened.frame, buildHdfsViewModel(opened.frame, config), task)}
       staticShapes={drawScene()}
       messages={racks?.messages}
       tableView={<HdfsTable model={viewModel} />}
       actions={<Actions world={opened.frame} selected={chosen} />}
-    />
+    >
+      {racks && !stage.toggles.table && <HdfsAddButtons scene={racks} opened={opened} />}
+    </StageFigure>
   )
 }

@@ -3,22 +3,24 @@ import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../../../protocols/hdfs/fileDa
 import { LARGE_FILE_LIMITS } from '../../../protocols/hdfs/largeFileLimits.ts'
 import { allHdfsFileNames } from '../../../protocols/hdfs/namenode/writeLeases.ts'
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
-import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField, textField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { CrashOrRecoverEntry } from '../../../ui/controls/CrashOrRecoverEntry.tsx'
+import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import type { HadoopActionBarProps } from '../../mapreduce/controls/JobActionBar.tsx'
 import { listWorkerNames } from '../../mapreduce/model/jobViewModel.ts'
 import { findNamenodeState } from '../../mapreduce/model/nodeStates.ts'
+import { unusedFileName } from './newFile.ts'
 
-/** The buttons under the HDFS figure, for file operations and for crashing or recovering datanodes. */
+/** The forms for file operations. The fault forms serve the "What if…" list, and the charts, which draw no datanodes. */
 export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
   const datanodes = listWorkerNames(world)
   const isUp = (name: string) => isNodeUp(world, name)
-  const down = datanodes.filter((name) => !isUp(name))
   const namenode = findNamenodeState(world)
   const files = namenode ? allHdfsFileNames(namenode) : []
   const clientField = choiceField('client', 'Client', [MAPREDUCE_CLIENT, ...datanodes].filter(isUp))
@@ -34,7 +36,7 @@ export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
         label="Write a file"
         fields={[
           clientField,
-          textField('file', 'New file', unusedFileName(files)),
+          textField('file', 'New file', unusedFileName(world)),
           integerField('bytes', 'Bytes', [1, LARGE_FILE_LIMITS.bytes], 128),
         ]}
         onSubmit={{ do: 'write' }}
@@ -51,7 +53,6 @@ export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
           onSubmit={{ do: 'read' }}
         />
       )}
-      {renderDatanodeForm('Crash a datanode', 'crash', datanodes.filter(isUp))}
       <MoreActionsMenu>
         {files.length > 0 && (
           <>
@@ -64,16 +65,16 @@ export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
             {canRebalance && <Button onClick={() => performAction({ do: 'rebalance' })}>Rebalance</Button>}
           </>
         )}
-        {renderDatanodeForm('Recover a datanode', 'recover', down)}
+        <FaultActions>
+          {renderDatanodeForm('Crash a datanode', 'crash', datanodes.filter(isUp))}
+          {renderDatanodeForm(
+            'Recover a datanode',
+            'recover',
+            datanodes.filter((name) => !isUp(name)),
+          )}
+        </FaultActions>
+        <CrashOrRecoverEntry world={world} node={NAMENODE} name="the namenode" />
       </MoreActionsMenu>
     </ActionBar>
   )
-}
-
-/** Returns "notes.txt", or "notes2.txt" and so on if that name is taken. */
-function unusedFileName(files: readonly string[]): string {
-  for (let i = 1; ; i++) {
-    const name = `notes${i === 1 ? '' : i}.txt`
-    if (!files.includes(name)) return name
-  }
 }

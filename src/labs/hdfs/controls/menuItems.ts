@@ -3,14 +3,17 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { TaskKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findById, findByName } from '../../../engine/text/collections.ts'
 import { countRemainingChallengeMoves } from '../../../narration/challengeMoves.ts'
+import { createAddWorkerAction } from '../../../protocols/mapreduce/addWorker.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { userActionsInBranch } from '../../../store/session/allowedMoves.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
+import { performAction } from '../../../store/session/performAction.ts'
 import { getRunOfMainSession, mainSession } from '../../../store/session/session.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import { asPrimaryItem, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { buildMapReduceNodeMenu } from '../../mapreduce/controls/nodeActions.ts'
-import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
+import type { HdfsViewModel, RackViewModel } from '../model/hdfsViewModel.ts'
+import { idOfRack } from '../model/rackId.ts'
 
 /** In a task that allows one crash, a second crash replaces the first, so that the student can simply try again. */
 function createCrashRetryItem(node: string): MenuItem | undefined {
@@ -22,6 +25,7 @@ function createCrashRetryItem(node: string): MenuItem | undefined {
     return undefined
   return {
     label: 'Crash',
+    isPrimary: true,
     hint: `Try again with this node instead of ${first.node}`,
     run: () => mainSession.getState().addBranch({ parent: 0, action }),
   }
@@ -33,24 +37,42 @@ function wordingOfCrash({ outage, diskFailure }: TaskKeyStep['show'] = {}) {
   return diskFailure ? { label: 'Destroy disk', hint: 'The machine stops, and the data on its disk is gone' } : {}
 }
 
-/** Returns the actions that are available for a node or a block now. */
-export function buildHdfsNodeOrBlockMenu(
+function buildRackMenu({ name, datanodes }: RackViewModel, world: World<MapReduceState>): MenuItem[] {
+  function createItem(label: string, hint: string, verb: 'crash' | 'recover'): MenuItem[] {
+    const actions = datanodes
+      .filter(({ isUp }) => isUp === (verb === 'crash'))
+      .map((datanode) => ({ do: verb, node: datanode.name }))
+    const run = () => performAction(actions, actions.length)
+    return actions.length > 0 ? [{ label, hint, isPrimary: true, action: actions[0], run }] : []
+  }
+  return [
+    ...createItem('Crash', 'Stop all datanodes of this rack at the same moment', 'crash'),
+    ...createItem('Recover', 'Restart the crashed datanodes of this rack', 'recover'),
+    createActionMenuItem('Add a datanode', 'It starts with an empty disk', createAddWorkerAction(world, name)),
+  ]
+}
+
+/** Returns the actions that are available for a node, a rack or a block now. */
+export function buildHdfsMenu(
   id: string,
   world: World<MapReduceState>,
   viewModel: HdfsViewModel,
   lectureTask: TaskKeyStep | undefined,
 ): MenuItem[] {
   const { blocks } = viewModel
-  const rack = findByName(viewModel.datanodes, id)?.rack
+  const clickedRack = viewModel.racks.find(({ name }) => idOfRack(name) === id)
+  const rack = clickedRack?.name ?? findByName(viewModel.datanodes, id)?.rack
   const { show, task } = lectureTask ?? {}
   // The settings of a placement task are the racks of the replicas after the first.
   if (rack && show?.placement && task?.settings)
     return task.settings.map(({ name, label }, i) => ({
       label: `Put replica ${i + 2} in rack ${rack}`,
       hint: 'HDFS chooses a datanode in this rack',
+      isPrimary: true,
       run: () =>
         editScenarioConfig(label, (config: object) => ({ ...config, [name]: rack }), getRunOfMainSession()?.cursor),
     }))
+  if (clickedRack) return buildRackMenu(clickedRack, world)
   if (world.status(id) !== undefined) {
     const items = buildMapReduceNodeMenu(id, world, { hasJob: false })
     if (world.status(id) !== 'up' || !lectureTask) return items
@@ -68,12 +90,14 @@ export function buildHdfsNodeOrBlockMenu(
   const offset = sum(blocks.slice(position - index, position), ({ bytes }) => bytes)
   const request = { client: MAPREDUCE_CLIENT, file }
   return [
-    createActionMenuItem(`Read ${id}`, `The client reads this block of ${file}`, {
-      do: 'read',
-      ...request,
-      offset,
-      length,
-    }),
+    asPrimaryItem(
+      createActionMenuItem(`Read ${id}`, `The client reads this block of ${file}`, {
+        do: 'read',
+        ...request,
+        offset,
+        length,
+      }),
+    ),
     createActionMenuItem(`Delete ${file}`, 'Removes the file name now. Garbage collection deletes the blocks later.', {
       do: 'delete',
       ...request,

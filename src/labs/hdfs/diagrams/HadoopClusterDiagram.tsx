@@ -1,5 +1,5 @@
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_MASTER, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { columnOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
@@ -13,8 +13,16 @@ import type { WorkerMachine } from './workerMachines.ts'
 import { listWorkerMachines } from './workerMachines.ts'
 
 // `busY` is the y coordinate of a horizontal line, from which a machine's arrows lead down to the workers.
-const NAMENODE_MACHINE = { x: 400, busY: 152, title: 'Namenode', daemon: 'namenode daemon', tone: 'category2' } as const
+const NAMENODE_MACHINE = {
+  node: NAMENODE,
+  x: 400,
+  busY: 152,
+  title: 'Namenode',
+  daemon: 'namenode daemon',
+  tone: 'category2',
+} as const
 const JOB_MACHINE = {
+  node: MAPREDUCE_MASTER,
   x: 976,
   busY: 178,
   title: 'Job submission node',
@@ -42,9 +50,12 @@ export function HadoopClusterDiagram({ frame, hdfs, area }: HadoopClusterDiagram
         const boxAt = (i: number) => columnOfRect(workerArea, machines.length, 26, i)
         return (
           <>
-            {[NAMENODE_MACHINE, JOB_MACHINE].map(({ x, title, daemon }) => (
-              <g key={title}>
-                <DiagramBox box={{ x, y: 0, ...COORDINATOR_SIZE }} look="group" />
+            {[NAMENODE_MACHINE, JOB_MACHINE].map(({ node, x, title, daemon }) => (
+              <g key={node} data-node={node}>
+                <DiagramBox
+                  box={{ x, y: 0, ...COORDINATOR_SIZE }}
+                  look={frame.status(node) === 'crashed' ? 'failed' : 'group'}
+                />
                 <FigureText x={x + COORDINATOR_SIZE.width / 2} y={28} anchor="middle" size={30} text={title} />
                 <DiagramBox
                   box={{ x: x + 14, y: 54, width: COORDINATOR_SIZE.width - 28, height: 58 }}
@@ -95,7 +106,7 @@ function MachineBox({
   const diskY = DATANODE.y + DATANODE.height + 10
   const disk = { ...inner, y: diskY, height: box.y + box.height - 56 - diskY }
   return (
-    <g data-machine={name}>
+    <g data-machine={name} data-node={name}>
       <DiagramBox box={box} look={isUp ? 'group' : 'failed'} />
       <DiagramBox box={{ ...inner, ...TASKTRACKER }} look="strong" radius={10} />
       <FigureText

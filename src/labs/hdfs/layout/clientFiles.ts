@@ -69,12 +69,12 @@ export function layOutClientCard(
       blockWidth: Math.min(MAX_BLOCK_WIDTH, cell.width / Math.max(1, maxBlocksPerFile)),
     }
   })
+  const { words = '', file: requested, isOver } = viewModel.lastRequest ?? {}
+  // Directly above another file, a finished request would read as that file's caption.
+  const isAboutOtherPage =
+    isOver && files.length > 0 && strips.some(({ name }) => name === requested) && page(requested) !== shownPage
   return {
-    requestLines: hasRequestLines
-      ? wrapText(viewModel.lastRequest?.words ?? '', body.width, 13, 2)
-      : isNarrow
-        ? []
-        : undefined,
+    requestLines: hasRequestLines && !isAboutOtherPage ? wrapText(words, body.width, 13, 2) : isNarrow ? [] : undefined,
     body,
     files,
     footer: { ...body, y: area.y + area.height, height: footerHeight },

@@ -5,6 +5,7 @@ import { isRoutineStep, type Step } from '../../../engine/record/step.ts'
 import { includesKind } from '../../../engine/text/collections.ts'
 import type { HdfsFact } from '../../../protocols/hdfs/facts.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
+import type { MapReduceCommand } from '../../../protocols/mapreduce/messages.ts'
 import { type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { messagesMentionedInNarration } from '../../../scene/visibleMessages.ts'
 import { findInRecentSteps } from '../../mapreduce/recordingScans.ts'
@@ -30,6 +31,12 @@ function blockIdsOfMessage(message: unknown): readonly BlockId[] | undefined {
   if (typeof block === 'string') return [block]
   // A fetch belongs to a job's shuffle, which uses no blocks.
   return kind === 'discard' ? blocks : kind === 'fetch' ? [] : undefined
+}
+
+/** The start of a datanode is a new event, which the blocks of earlier messages do not belong to. */
+function blockIdsOfEarlierStep({ kind, input }: Step): readonly BlockId[] | undefined {
+  if (kind === 'message') return blockIdsOfMessage(input)
+  return kind === 'command' && (input as MapReduceCommand).do === 'start' ? [] : undefined
 }
 
 /** Returns the blocks that a step concerns, if that step is about a file or a datanode and not about one message. */
@@ -86,7 +93,7 @@ export function findBlocksOfCurrentEvent(frame: Frame<MapReduceState>, storage: 
     messagesMentionedInNarration(frame)
       .map(({ message }) => blockIdsOfMessage(message))
       .find(Boolean) ??
-    findInRecentSteps(frame, ({ kind, input }) => (kind === 'message' ? blockIdsOfMessage(input) : undefined)) ??
+    findInRecentSteps(frame, blockIdsOfEarlierStep) ??
     []
   )
 }

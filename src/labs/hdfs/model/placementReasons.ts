@@ -1,7 +1,7 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { withoutItem } from '../../../engine/text/collections.ts'
+import { findById, withoutItem } from '../../../engine/text/collections.ts'
 import { formatPlacementReason } from '../../../narration/hdfs/formatPlacementReason.ts'
 import type { HdfsMessage } from '../../../protocols/hdfs/messages.ts'
 import { liveDatanodesOfBlock } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
@@ -20,6 +20,7 @@ import { formatBlockMoveReason } from '../../../protocols/hdfs/text/reasonTexts.
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
 import type { MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import type { DiskBlockViewModel, HdfsStorageViewModel } from './hdfsViewModel.ts'
 
 /** A datanode, with the reason why it is or is not chosen for a new replica. */
 export interface ReplicaPlacementCandidate {
@@ -85,7 +86,7 @@ export function explainPlacementRule(reason: ReplicaPlacementReason): string {
     case 'requested':
       return 'The scenario requests this rack.'
     case 'roundRobin':
-      return 'The datanodes take turns (round robin), and this datanode is next.'
+      return 'The datanodes take turns (round robin), so that their disks fill evenly.'
     case 'sameRack':
       return `This datanode is in the same rack as ${reason.node}, so the transfer stays inside that rack.`
     case 'otherRack':
@@ -99,11 +100,14 @@ export function explainPlacementRule(reason: ReplicaPlacementReason): string {
  * Returns, for each datanode that received a replica of the block, a short reason such as "in another rack". For a
  * block's first replicas, the reasons come from rerunning the placement rule on the namenode's state when the block was
  * allocated.
+ *
+ * @param format returns the words for a rule. `isCopy` says whether re-replication has made the replica.
  */
 export function explainReplicaLocations(
   { recording, cursor }: Frame<MapReduceState>,
   block: BlockId,
   { block_bytes }: Pick<MapReduceConfig, 'block_bytes'>,
+  format: (reason: ReplicaPlacementReason, isCopy: boolean) => string = formatPlacementReason,
 ): ReadonlyMap<string, string> {
   const found = new Map<string, string>()
   for (const { message, sentStep } of recording.messages) {
@@ -115,7 +119,7 @@ export function explainReplicaLocations(
       const { lacking = [], balancing } = namenodeAt(sentStep)
       const order = lacking.find((item) => item.block === block)?.copy
       const move = balancing?.moves.findLast((move) => move.block === block && move.to === sent.to)
-      const why = sent.moves ? move && formatBlockMoveReason(move) : order && formatPlacementReason(order.reason)
+      const why = sent.moves ? move && formatBlockMoveReason(move) : order && format(order.reason, true)
       if (why) found.set(sent.to, why)
     }
     const before = namenodeAt(sentStep - 1)
@@ -125,8 +129,56 @@ export function explainReplicaLocations(
       const { bytes = block_bytes, excluded = [] } = (step?.input ?? {}) as Partial<ReplicaPlacementRequest>
       const request = { source: step?.from as Address, has: [], count: before.replication, bytes, excluded }
       for (const { datanode, reason } of chooseReplicaTargets({ ...before }, request))
-        found.set(datanode, formatPlacementReason(reason))
+        found.set(datanode, format(reason, false))
     }
   }
   return found
+}
+
+/** The reason for a replica in two lengths. Both start with the datanode. */
+export interface ExplainedReplica {
+  readonly datanode: string
+  readonly isLost: boolean
+  readonly sentence: string
+  readonly phrase: string
+}
+
+const REPLICA_STATES: Readonly<Record<DiskBlockViewModel['status'], string>> = {
+  stored: '',
+  coming: ' (in transfer)',
+  garbage: ' (to be deleted)',
+  lost: ' (down)',
+}
+
+/** Explains each replica of a block that is on a disk or in transfer. */
+export function explainReplicasOfBlock(
+  frame: Frame<MapReduceState>,
+  { datanodes, blockBytes }: HdfsStorageViewModel,
+  block: BlockId,
+): ExplainedReplica[] {
+  const config = { block_bytes: blockBytes }
+  const phrases = explainReplicaLocations(
+    frame,
+    block,
+    config,
+    (reason, isCopy) =>
+      `${isCopy ? 're-replicated, ' : ''}${reason.kind === 'roundRobin' ? 'datanodes take turns' : formatPlacementReason(reason)}`,
+  )
+  const sentences = explainReplicaLocations(
+    frame,
+    block,
+    config,
+    (reason, isCopy) => `${isCopy ? 'Re-replication chose this datanode. ' : ''}${explainPlacementRule(reason)}`,
+  )
+  return datanodes.flatMap(({ name, blocks }) => {
+    const status = findById(blocks, block)?.status
+    if (status === undefined) return []
+    const label = (reason: string | undefined) => `${name}${REPLICA_STATES[status]}${reason ? `: ${reason}` : ''}`
+    return {
+      datanode: name,
+      isLost: status === 'lost',
+      sentence: label(sentences.get(name)),
+      phrase: label(phrases.get(name)),
+    }
+  })
 }

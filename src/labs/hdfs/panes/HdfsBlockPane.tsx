@@ -12,7 +12,7 @@ import { InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.t
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import type { MapReduceRun } from '../../mapreduce/typedRun.ts'
 import { useMapReduceRun } from '../../mapreduce/typedRun.ts'
-import { buildHdfsNodeOrBlockMenu } from '../controls/menuItems.ts'
+import { buildHdfsMenu } from '../controls/menuItems.ts'
 import { describeHdfsNode } from '../describeHdfsNode.ts'
 import {
   buildHdfsViewModel,
@@ -48,7 +48,7 @@ export function HdfsBlockPane() {
       <NodeInspector
         address={chosen}
         statusText={describeHdfsNode(String(chosen), world, viewModel)}
-        actions={buildHdfsNodeOrBlockMenu(String(chosen), world, viewModel, task)}
+        actions={buildHdfsMenu(String(chosen), world, viewModel, task)}
       />
     )
   }

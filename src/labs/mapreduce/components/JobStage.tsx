@@ -2,12 +2,17 @@ import { type MouseEvent, use, useCallback, useEffect, useMemo, useState } from 
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { FinishedJobRun } from '../../../narration/mapreduce/story/jobSummary.ts'
+import { createAddWorkerAction } from '../../../protocols/mapreduce/addWorker.ts'
 import { plannedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { keyStepsOfRun } from '../../../store/player/keySteps.ts'
 import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { finishedRunOf } from '../../../store/session/finishedRunOf.ts'
+import { performAction } from '../../../store/session/performAction.ts'
 import { mainView, useFollowedWord, useView } from '../../../store/view.ts'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
+import { FigureAddButton } from '../../../ui/marks/FigureAddButton.tsx'
+import { createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { NodeMenusInStackLayerContext } from '../../../ui/stage/stackLayerContext.ts'
@@ -17,7 +22,7 @@ import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { JobActionBar } from '../controls/JobActionBar.tsx'
 import { buildMapReduceNodeMenu } from '../controls/nodeActions.ts'
-import { isLessonOnMachines, useMapReduceToggles, useViewsOfJob } from '../controls/useMapReduceToggles.ts'
+import { opensOnMachines, useMapReduceToggles, useViewsOfJob } from '../controls/useMapReduceToggles.ts'
 import { ExecutionOverviewDiagram } from '../diagrams/ExecutionOverviewDiagram.tsx'
 import { useFollowedWordEvents, useNarrateFollowedWord } from '../follow-word/useFollowedWordEvents.ts'
 import { MachinesFigure } from '../machines/MachinesFigure.tsx'
@@ -26,6 +31,7 @@ import { chainPositionOfDisplayedJob } from '../model/displayedJob.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
 import { listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { selectMovesOfAssignments, selectMovesOfJob } from '../model/mainMoves.ts'
+import { createPlacementGestures, findAllowedJobGestures } from '../placing/jobGestures.ts'
 import { buildJobScene } from '../scene.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
@@ -64,23 +70,24 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const [chosen, setChosen] = useState<{ cursor: number; focus: JobFocus }>()
   const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
   const chosenFocus = chosen?.cursor === cursor ? chosen.focus : undefined
-  const { space, model, focus, columns, machines, schedule, hasOverview, isMoving, isAboutKey } = useScene(
-    buildJobScene,
-    input,
-    {
-      followed: word === undefined ? undefined : { word, isNarrated },
-      chosenFocus,
-      isPlacedByOthers: use(NodeMenusInStackLayerContext) !== undefined,
-      finishedRun: input.isOutcome ? (finishedRunOf(opened) as FinishedJobRun) : undefined,
-    },
-  )
+  const { canAddWorker, movable } = findAllowedJobGestures(opened, input)
+  const scene = useScene(buildJobScene, input, {
+    followed: word === undefined ? undefined : { word, isNarrated },
+    chosenFocus,
+    canAddWorker,
+    movable,
+    isPlacedByOthers: use(NodeMenusInStackLayerContext) !== undefined,
+    finishedRun: input.isOutcome ? (finishedRunOf(opened) as FinishedJobRun) : undefined,
+  })
+  const { space, model, focus, columns, machines, schedule, hasOverview, isMoving, isAboutKey } = scene
   const showsWords = columns?.layout.scale === 'boxes' && !stage.toggles.table
   useNarrateFollowedWord(showsWords ? wordEvents : [])
   // The moves are planned before the key step switches the view, so they must suit the view of their last step.
   useMainMoveSelector((steps, recording) => {
     const { show } = keyStepsOfRun(opened).find(({ step }) => step === steps.at(-1)?.index)?.definition ?? {}
     if (schedule || hasOverview) return selectStatesWithoutMessages(steps, recording)
-    const endsOnMachines = show?.workers ?? mainView.getState().toggles.workers ?? isLessonOnMachines(opened.scenario)
+    const endsOnMachines =
+      show?.workers ?? mainView.getState().toggles.workers ?? opensOnMachines(opened.scenario, opened.source.builtIn)
     return (endsOnMachines ? selectMovesOfAssignments : selectMovesOfJob(opened, toggles))(steps, recording)
   })
   const isFolding = useIsFolding(focus)
@@ -90,6 +97,14 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
     event.stopPropagation()
     follow(clicked === word ? undefined : clicked)
   }
+  const placement = createPlacementGestures(opened, scene, input.canBuild)
+  const addWorker = createAddWorkerAction(frame)
+  const addWorkerBox = (columns ?? machines)?.addWorkerBox
+  // A small stage and the diagrams have no space for the add button.
+  const listClusterItems = (id: string) =>
+    id === MAPREDUCE_MASTER && canAddWorker
+      ? [{ ...createActionMenuItem('Add a worker', 'Start a worker with an empty disk', addWorker), isPrimary: true }]
+      : []
   const jobs = useMemo(() => plannedJobsOf(config), [config])
   return (
     <StageFigure
@@ -99,10 +114,15 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       figureClass={`${styles.figure} ${isMoving ? styles.moving : ''} ${isFolding ? styles.folding : ''} ${columns?.markedKey !== undefined ? styles.withMarkedKey : ''} ${isAboutKey ? styles.aboutKey : ''}`}
       subject={isAboutKey && 'key'}
       label={`${jobs.length > 1 ? `${formatChainedJobTitle(jobs, chainPositionOfDisplayedJob(frame))}. ` : ''}MapReduce job with ${formatCount(model.maps.length, 'map task')} and ${formatCount(model.reduces.length, 'reducer')}`}
-      ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame)]}
+      ids={[...listNonWorkerNodes(frame), ...listWorkerNames(frame), ...placement.ids]}
       menuTitle={String}
       overlay={<PartitionOutlines stage={stage} frame={frame} />}
-      menuOf={(id) => buildMapReduceNodeMenu(String(id), frame)}
+      menuOf={(id) => [
+        ...placement.menuOf(String(id)),
+        ...buildMapReduceNodeMenu(String(id), frame),
+        ...listClusterItems(String(id)),
+      ]}
+      getDragBehavior={placement.getDragBehavior}
       staticShapes={
         // biome-ignore lint/a11y/noStaticElementInteractions: the sidebar has a button for each word, and a search field
         <g onClick={followClickedWord}>
@@ -116,6 +136,14 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
       tableView={machines ? <PlacementTable placements={machines.placements} /> : <JobTable model={model} />}
       actions={<JobActionBar world={frame} selected={selected} />}
     >
+      {addWorkerBox && !stage.toggles.table && (
+        <FigureAddButton
+          box={addWorkerBox}
+          label="Add a worker"
+          text={addWorkerBox.width > addWorkerBox.height * 2 ? 'Worker' : undefined}
+          onClick={() => performAction(addWorker)}
+        />
+      )}
       {showsWords && model.reduces.length > 0 && toggles.reducers && (
         <div className={styles.parts} role="group" aria-label="Phase to show">
           {typedObjectKeys(FOCUS_BUTTON_LABELS).map((name) => (

@@ -8,12 +8,14 @@ import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/precon
 import { prerecordedOutputLines, splitAtFirstTab } from '../../../protocols/mapreduce/recorded/replay.ts'
 import { prerecordedJobOf, prerecordedJobsOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
-import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useFollowedWord } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { CrashOrRecoverEntry } from '../../../ui/controls/CrashOrRecoverEntry.tsx'
+import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
 import { CloseMoreActionsMenuContext, MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
@@ -44,14 +46,14 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   const workerField = choiceField('node', 'Worker', live, selected)
   const faultControls = live.length > 0 && (
-    <>
+    <FaultActions>
       <ActionForm label="Crash a worker" fields={[workerField]} onSubmit={{ do: 'crash' }} />
       <ActionForm
         label="Slow down a worker"
         fields={[workerField, integerField('factor', 'Slowdown factor', [1, 100], DEFAULT_SLOWDOWN_FACTOR)]}
         onSubmit={{ do: 'slow' }}
       />
-    </>
+    </FaultActions>
   )
   // In a challenge, the user must reach the goal by injecting faults. So the fault buttons replace the button that
   // edits the input text.
@@ -101,6 +103,7 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
         )}
         {hasJob && !recorded && <JobEditorButton />}
       </MoreActionsMenu>
+      <CrashOrRecoverEntry world={world} node={MAPREDUCE_MASTER} name="the master" />
     </ActionBar>
   )
 }

@@ -21,6 +21,7 @@ export function buildMapReduceNodeMenu(node: string, world: World<MapReduceState
       state.slow > 1
         ? ['Normal speed', 'runs new work at normal speed', 1]
         : ['Slow down', `takes ${DEFAULT_SLOWDOWN_FACTOR} times as long for new work`, DEFAULT_SLOWDOWN_FACTOR]
-    return [createActionMenuItem(label, `From now on, this worker ${effect}`, { do: 'slow', node, factor }), crash]
+    const speed = createActionMenuItem(label, `From now on, this worker ${effect}`, { do: 'slow', node, factor })
+    return [{ ...speed, isPrimary: true }, crash]
   })
 }

@@ -1,6 +1,7 @@
 import { use, useMemo } from 'react'
 import type { ScenarioAction } from '../../../engine/scenario/scenario.ts'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
+import { isBuildScenarioName } from '../../../narration/story/finishedRun.ts'
 import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { useIsSteppingByKeySteps } from '../../../store/player/player.ts'
@@ -50,9 +51,14 @@ type StageToggle = FigureToggle<
 
 export const MACHINES_TOGGLE: StageToggle = { name: 'workers', label: 'Machines', on: false }
 
-/** If an author shows the machines in every key step, the generated steps and the outcome stay in that view. */
-export const isLessonOnMachines = ({ beats = [] }: Pick<MapReduceScenario, 'beats'> = {}): boolean =>
-  beats.length > 0 && beats.every(({ show }) => show?.workers)
+/**
+ * If an author shows the machines in every key step, the generated steps and the outcome stay in that view. "Build your
+ * own" needs it too, because it has every worker and every replica.
+ */
+export const opensOnMachines = (
+  { beats = [], basedOn }: Pick<MapReduceScenario, 'beats' | 'basedOn'> = {},
+  builtIn?: string,
+): boolean => isBuildScenarioName(builtIn ?? basedOn) || (beats.length > 0 && beats.every(({ show }) => show?.workers))
 
 const isMachinesToggle = ({ name }: StageToggle) => name === MACHINES_TOGGLE.name
 
@@ -128,7 +134,7 @@ function selectToggles(
     toggles: [
       { name: 'nodes', label: RUN_DEPENDENT_LABELS.nodes, on },
       ...JOB_FIGURE_TOGGLES,
-      { ...MACHINES_TOGGLE, on: isLessonOnMachines(scenario) },
+      { ...MACHINES_TOGGLE, on: opensOnMachines(scenario, builtIn) },
       machines,
       ...diagrams(false),
     ],

@@ -1,4 +1,5 @@
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
+import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { nthEqualPartOfRange } from '../../../scene/graphics/evenDivision.ts'
 import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
@@ -80,8 +81,12 @@ export function ExecutionOverviewDiagram({ job, box }: { job: JobViewModel; box:
         const labelY = (column: Column) => rectCenter(boxAt(column, 0)).y - 32
         return (
           <>
-            <DiagramBox box={USER_PROGRAM} radius={34} label="User program" />
-            <DiagramBox box={MASTER} radius={34} look="strong" label="Master" />
+            <g data-node={MAPREDUCE_CLIENT}>
+              <DiagramBox box={USER_PROGRAM} radius={34} label="User program" />
+            </g>
+            <g data-node={MAPREDUCE_MASTER}>
+              <DiagramBox box={MASTER} radius={34} look="strong" label="Master" />
+            </g>
             <FigureArrow
               path={{ corners: [rightOf(USER_PROGRAM), leftOf(MASTER)] }}
               {...styleOf('submit', latest !== undefined)}
@@ -188,5 +193,9 @@ function ScheduledWorkers({ column, bottom, style }: { column: Column; bottom: n
 
 function WorkerBox({ box, task: { worker, down } }: { box: PixelRect; task: TaskPlacementAndRetryStatus }) {
   const look = worker === undefined ? 'planned' : down ? 'failed' : 'plain'
-  return <DiagramBox box={box} look={look} label={`Worker ${truncateLabel(worker ?? '', 5)}`} />
+  return (
+    <g data-node={worker}>
+      <DiagramBox box={box} look={look} label={`Worker ${truncateLabel(worker ?? '', 5)}`} />
+    </g>
+  )
 }

@@ -164,7 +164,7 @@ export function buildTaskScheduleChart(
   })
   const masterLook = isNodeUp(frame, MAPREDUCE_MASTER) ? 'strong' : 'failed'
   const rows: TimeChartRow[] = [
-    { titles: ['Master'], look: masterLook, bars: [...silences, ...outages, ...notes] },
+    { node: MAPREDUCE_MASTER, titles: ['Master'], look: masterLook, bars: [...silences, ...outages, ...notes] },
     ...workers,
   ]
   const links = [...shuffle.slice(-MAX_SHUFFLE_LINES), ...arrows]

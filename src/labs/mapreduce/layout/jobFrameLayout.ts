@@ -8,24 +8,29 @@ import { REDUCER_PLACEMENT_PART } from '../../../narration/mapreduce/placement/p
 import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { listHostsOfMapTasks, type MapTaskHosts } from '../model/taskHosts.ts'
+import type { OfferedJobGestures } from '../placing/movableTasks.ts'
 import { layOutJobMessages, type MarkedJobKey } from './capsules.ts'
 import { layOutColumnHeadings } from './columnHeadings.ts'
 import { findJobFigureBox, JOB_TEXT_SIZE, type JobLayout } from './jobLayout.ts'
 import type { InputReplicaShape, JobFigureShapes } from './messageCurves.ts'
 import { findJobMessageSourceAndTarget, type JobMessageEndpoint } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
-import { layOutMasterRow, layOutNodeChips } from './nodeChips.ts'
+import { layOutMasterRow, layOutNodeChips, OTHER_WORKERS_LABEL } from './nodeChips.ts'
 import { layOutPartitionRows, type PartitionRow } from './partitionRows.ts'
 import { layOutReduceBarrier } from './reduceBarrier.ts'
 import { layOutShuffleLines } from './shuffleLines.ts'
 import { layOutMapAndReduceTiles } from './taskTiles.ts'
 import { layOutWorkerFrames, type WorkerFrame } from './workerFrames.ts'
+
+const ADD_BUTTON_WIDTHS = { sign: 30, text: 88 } as const
+const ADD_BUTTON_GAP = 8
 
 /** Everything that the job figure draws at one step of the run. */
 export interface JobFigureAtStep extends JobFigureShapes {
@@ -34,6 +39,8 @@ export interface JobFigureAtStep extends JobFigureShapes {
   readonly hosts: readonly MapTaskHosts[]
   /** A worker without a frame is among the `chips`. */
   readonly workers: readonly WorkerFrame[]
+  readonly addWorkerBox: PixelRect | undefined
+  readonly movableTasks: readonly number[]
   readonly markedKey: string | undefined
   readonly barrier: ReturnType<typeof layOutReduceBarrier>
   /** Whether a key step is about the active boxes, so that the other boxes step back. */
@@ -44,7 +51,7 @@ export interface JobFigureAtStep extends JobFigureShapes {
 }
 
 /** The parts of the job that the figure highlights. By default, they follow from the current event. */
-interface JobFigureEmphasis {
+interface JobFigureEmphasis extends OfferedJobGestures {
   readonly marked?: MarkedJobKey | undefined
   /** Undefined if the sentence describes the current event and is not a key step's headline. */
   readonly subjects?: KeyStepSubjects | undefined
@@ -65,6 +72,8 @@ export function layOutJobFigureAtStep(
     subjects,
     hidesBarrier,
     hasReasons = true,
+    canAddWorker = false,
+    movableTasks = [],
     phase = currentJobPhase(viewModel, frame.last),
   }: JobFigureEmphasis = {},
 ): JobFigureAtStep {
@@ -73,11 +82,7 @@ export function layOutJobFigureAtStep(
   const hosts = hasFrames ? listHostsOfMapTasks(frame, viewModel, layout.homes) : []
   const workers = hasFrames ? layOutWorkerFrames(frame, viewModel, hosts, layout, { selected, hasReasons }) : []
   const isUnframed = (name: string) => !workers.some(({ worker }) => worker === name)
-  const chipPositions = layout.hasNodes
-    ? layOutNodeChips(layout, listNonWorkerNodes(frame), listWorkerNames(frame))
-    : layout.hasMasterRow
-      ? layOutMasterRow(layout, MAPREDUCE_MASTER, listWorkerNames(frame).filter(isUnframed))
-      : []
+  const { chipPositions, addWorkerBox } = layOutNodeRow(frame, layout, isUnframed, canAddWorker)
   const { nodes } = getDisplayedStepDetails(frame)
   const chips = chipPositions.map((place): MapReduceNodeChip => {
     const state = frame.state(place.address)
@@ -107,12 +112,37 @@ export function layOutJobFigureAtStep(
     partitionRows,
     hosts,
     workers,
+    addWorkerBox,
+    movableTasks: hasFrames ? movableTasks : [],
     markedKey,
     barrier: hidesBarrier ? undefined : layOutReduceBarrier(shapes, parts.includes('barrier')),
     hasSubject: parts.some((part) => part !== 'barrier' && part !== REDUCER_PLACEMENT_PART),
     active: new Set(subjects ? parts : activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
     messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),
   }
+}
+
+/** Places the chips above the columns, and the add button after the last worker. */
+function layOutNodeRow(
+  frame: Frame<MapReduceState>,
+  layout: JobLayout,
+  isUnframed: (worker: string) => boolean,
+  canAddWorker: boolean,
+) {
+  const { space, nodeRow, hasNodes, hasMasterRow } = layout
+  if (!hasNodes && !hasMasterRow) return { chipPositions: [], addWorkerBox: undefined }
+  // From the shuffle on, a narrow row needs the button's place for the barrier's label and for more workers.
+  const isEarly = layout.focus === 'input' || layout.focus === 'map'
+  const hasButton = canAddWorker && (hasNodes || isEarly || space.width >= OTHER_WORKERS_LABEL.minStageWidth)
+  const width = ADD_BUTTON_WIDTHS[hasNodes ? 'sign' : 'text']
+  const row = hasButton ? { ...layout, space: { ...space, width: space.width - width - ADD_BUTTON_GAP } } : layout
+  const chipPositions = hasNodes
+    ? layOutNodeChips(row, listNonWorkerNodes(frame), listWorkerNames(frame))
+    : layOutMasterRow(row, MAPREDUCE_MASTER, listWorkerNames(frame).filter(isUnframed))
+  const y = nodeRow.y + (nodeRow.lines - 1) * (nodeRow.height + 5)
+  const end = maxOverItems(chipPositions, (chip) => (chip.y >= y ? chip.x + chip.width : 0))
+  const addWorkerBox = hasButton ? { x: end + ADD_BUTTON_GAP, y, width, height: nodeRow.height } : undefined
+  return { chipPositions, addWorkerBox }
 }
 
 /**

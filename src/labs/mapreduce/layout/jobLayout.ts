@@ -83,6 +83,8 @@ interface JobLayoutInputs {
   readonly hasCombiner?: boolean
   readonly isChain?: boolean
   readonly hasNodes?: boolean
+  /** Whether the user places tasks in every phase, and so needs all workers. */
+  readonly isEditable?: boolean
   readonly wantsAllPhases?: boolean
   readonly hidden?: readonly JobColumn[]
 }
@@ -140,7 +142,8 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
   const { width, height: bottom } = space
   const isBeforeShuffle = focus === 'input' || focus === 'map'
   // From the shuffle on, a short stage needs the master's row for keys.
-  const hasMasterRow = !hasNodes && (isBeforeShuffle || !isFlat) && box.height / zoom >= MIN_TWO_LINE_HEIGHT_PX
+  const hasMasterRow =
+    !hasNodes && (isBeforeShuffle || !isFlat || job.isEditable === true) && box.height / zoom >= MIN_TWO_LINE_HEIGHT_PX
   const lines = hasNodes && isNarrow && box.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
   const chainRow = job.isChain ? { y: -4, height: isShort ? 20 : 26 } : undefined
   const nodeRow = {
@@ -158,7 +161,7 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
   const heightOfFrame = (count: number) => (bottom - top + frameGap) / Math.max(1, count) - frameGap
   // From the shuffle on, a small stage needs every line for keys. The titles of the tasks then name the workers.
   const fitsLabelLine = (count: number) =>
-    (isBeforeShuffle || !(isNarrow || isShort)) &&
+    ((isBeforeShuffle && !hidden.includes('split')) || !(isNarrow || isShort)) &&
     heightOfFrame(count) >= MIN_ROW_FOR_LABEL_LINE_PX[isNarrow ? 'narrow' : 'wide']
   const hasTiles = hasTooManyTasksForBoxes(job) || heightOfFrame(Math.max(maps, reducers)) < 18 + 2 * framePadding
   const workerLabels = {

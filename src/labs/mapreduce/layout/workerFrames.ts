@@ -5,6 +5,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { formatReasonForWorker } from '../../../narration/mapreduce/placement/placementSentences.ts'
 import type { SkipReason } from '../../../narration/mapreduce/placement/taskPlacements.ts'
+import { listLabelsOfUserPlacement } from '../../../narration/mapreduce/placement/userPlacement.ts'
 import { MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
@@ -73,10 +74,15 @@ function planMapFrames(
       if (!shared) plans.push(plan)
     }
     const skipped = placement?.skipped.find(({ worker }) => worker === splitWorker)
-    if (read === 'local') add(taskWorker, 'local')
+    const choice = placement?.byUser && listLabelsOfUserPlacement(placement.byUser)
+    if (read === 'local') add(taskWorker, 'local', choice)
     else {
       add(splitWorker, 'split', !hasReasons ? undefined : skipped && [SKIP_LABELS[skipped.reason], skipped.reason])
-      add(taskWorker, 'map', hasReasons ? [`had a free slot, but not split ${index}`, 'had a free slot'] : [])
+      add(
+        taskWorker,
+        'map',
+        choice ?? (hasReasons ? [`had a free slot, but not split ${index}`, 'had a free slot'] : []),
+      )
     }
     above = own
   }

@@ -6,6 +6,8 @@ import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
 import { documentOutlinePath } from '../components/shapes.tsx'
+import { GripDots } from '../placing/GripDots.tsx'
+import { idOfMapTask } from '../placing/movableTasks.ts'
 import type { MachineCard } from './machinesLayout.ts'
 import { formatPlacedTask, formatReasonForPlacedTask, type MachinesScene } from './machinesScene.ts'
 
@@ -63,8 +65,9 @@ export function MachineContents({ card, scene }: CardProps) {
           isRemoteRead(task) ? 'remote' : task.read ? 'local' : task.runningTasks === 0 ? 'was idle' : 'fewest tasks',
         ]
         const hasCard = scene.messages.some(({ id, small }) => id === task.assignment.id && !small)
+        const grip = task.kind === 'map' && scene.movableTasks.includes(task.task) ? idOfMapTask(task.task) : undefined
         return (
-          <g key={task.id} data-attempt={task.id}>
+          <g key={task.id} data-attempt={task.id} data-node={grip} data-grip={grip}>
             <TaskBox
               box={box}
               name={[title, title.replace(' task', ''), task.id.replace(/\..*/, '')]}
@@ -79,6 +82,7 @@ export function MachineContents({ card, scene }: CardProps) {
                       : 'joining'
               }
               isDashed={isPlanned}
+              hasGrip={grip !== undefined}
             />
           </g>
         )
@@ -108,9 +112,10 @@ interface TaskBoxProps {
   tone: Tone
   isDashed: boolean
   isHollow?: boolean
+  hasGrip?: boolean
 }
 
-export function TaskBox({ box, name, detail, tone, isDashed, isHollow }: TaskBoxProps) {
+export function TaskBox({ box, name, detail, tone, isDashed, isHollow, hasGrip }: TaskBoxProps) {
   const { x, y } = rectCenter(box)
   const text = { x, width: box.width - 6, anchor: 'middle', tone } as const
   const offset = Math.min(10, box.height / 4.2)
@@ -120,11 +125,13 @@ export function TaskBox({ box, name, detail, tone, isDashed, isHollow }: TaskBox
         {...box}
         rx={Math.min(12, box.height / 4)}
         {...paintShape(tone, 1.5)}
-        {...(isHollow && { fill: 'none' })}
+        {...(isHollow && { fill: TONES.strong.tint })}
         strokeDasharray={isDashed ? '5 3' : undefined}
       />
+      {hasGrip && <GripDots x={box.x + (box.width < 80 ? 6 : 10)} y={y - offset} />}
       <FigureText
         {...text}
+        {...(hasGrip && { x: x + 4, width: box.width - 18 })}
         y={y - offset}
         size={box.height > 44 ? 15 : 13}
         weight={tone === 'faint' ? 400 : 650}

@@ -9,6 +9,7 @@ import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
+import { idOfMapTask } from '../placing/movableTasks.ts'
 import { MachineContents, MachineFrame, TaskBox } from './MachineCard.tsx'
 import type { PlacedTask } from './machinesModel.ts'
 import type { MachinesScene } from './machinesScene.ts'
@@ -66,29 +67,44 @@ function describeQueuedTask(task: PlacedTask | undefined): { texts: string[]; to
   }
 }
 
-function MasterQueue({ scene: { master, queueBox, queueItems, queue, kind, isNarrow } }: { scene: MachinesScene }) {
+function MasterQueue({ scene }: { scene: MachinesScene }) {
+  const { master, queueBox, queueItems, queue, kind, isNarrow, movableTasks } = scene
   const noun = kind === 'map' ? 'map task' : 'reducer'
   const drawSubtitle = (box: PixelRect) => <BoxText box={box} anchor="start" tone="muted" text={`Queue of ${noun}s`} />
   const countOf = (state: string) => queue.filter(({ latest }) => latest?.state === state).length
   const [running, done] = [countOf('running'), countOf('done')]
   const progress = `${queue.length - running - done} waiting, ${running} running, ${done} done`
+  const drawItem = ({ index, latest, box }: MachinesScene['queueItems'][number]) => {
+    const { texts, tone } = describeQueuedTask(latest)
+    const name = kind === 'map' ? [`Map task ${index}`, `Map ${index}`] : [`Reducer ${index}`]
+    const grip = movableTasks.includes(index) ? idOfMapTask(index) : undefined
+    return (
+      <g key={index} data-node={grip ?? MAPREDUCE_MASTER} data-grip={grip}>
+        <TaskBox
+          {...{ box, name, tone }}
+          detail={texts}
+          isDashed={latest !== undefined}
+          isHollow
+          hasGrip={grip !== undefined}
+        />
+      </g>
+    )
+  }
   return (
-    <FigureCard
-      box={master}
-      title="Master"
-      bodies={isNarrow ? [] : [{ height: 18, draw: drawSubtitle }]}
-      density={isNarrow ? CARD_DENSITIES[1] : undefined}
-      data-node={MAPREDUCE_MASTER}
-    >
-      {queueItems.length === 0 && (
-        <BoxText box={queueBox} text={[`${count(queue.length, noun)}: ${progress}`, progress]} hasBoldPrefix />
-      )}
-      {queueItems.map(({ index, latest, box }) => {
-        const { texts, tone } = describeQueuedTask(latest)
-        const name = kind === 'map' ? [`Map task ${index}`, `Map ${index}`] : [`Reducer ${index}`]
-        return <TaskBox key={index} {...{ box, name, tone }} detail={texts} isDashed={latest !== undefined} isHollow />
-      })}
-    </FigureCard>
+    <>
+      <FigureCard
+        box={master}
+        title="Master"
+        bodies={isNarrow ? [] : [{ height: 18, draw: drawSubtitle }]}
+        density={isNarrow ? CARD_DENSITIES[1] : undefined}
+        data-node={MAPREDUCE_MASTER}
+      >
+        {queueItems.length === 0 && (
+          <BoxText box={queueBox} text={[`${count(queue.length, noun)}: ${progress}`, progress]} hasBoldPrefix />
+        )}
+      </FigureCard>
+      {queueItems.map(drawItem)}
+    </>
   )
 }
 

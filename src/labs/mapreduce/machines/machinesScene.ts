@@ -1,4 +1,4 @@
-import { groups } from 'd3-array'
+import { greatest, groups } from 'd3-array'
 import { capitalize, formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { explainRemoteRead, formatReasonForWorker } from '../../../narration/mapreduce/placement/placementSentences.ts'
 import { isRemoteRead } from '../../../narration/mapreduce/placement/taskPlacements.ts'
@@ -12,6 +12,7 @@ import { candidatePositionsAlongPaths, placeMessages } from '../../../scene/grap
 import type { SceneInput } from '../../../scene/sceneInput.ts'
 import { visibleMessages } from '../../../scene/visibleMessages.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
+import type { OfferedJobGestures } from '../placing/movableTasks.ts'
 import { arrangeMachinesInColumns, arrangeMachinesInRows, arrangeRacks } from './machinesLayout.ts'
 import {
   buildMachinesModel,
@@ -31,6 +32,7 @@ const DESIGN: FigureDesign = {
 const MAX_HEIGHT = 640
 /** Above narrower workers, traveling tasks would hide each other. They become dots, and their slots give the reason. */
 const MIN_WIDTH_FOR_TASK_CARDS = 115
+const ADD_BUTTON = { width: 96, height: 32 }
 const QUEUE_TITLE_WIDTH = 150
 const QUEUE_ITEM_WIDTH = { min: 78, max: 160 }
 /** A larger job shows only the numbers of its splits. */
@@ -41,8 +43,8 @@ export const formatPlacedTask = ({ id, purpose }: PlacedTask): string =>
 
 /** A task that has ended gives its reason in the past tense, because replicas may have moved since. */
 export function formatReasonForPlacedTask(placed: PlacedTask): string {
-  const { state, read, worker, task } = placed
-  if (state === 'running' || read === undefined) return formatReasonForWorker(placed)
+  const { state, read, worker, task, byUser } = placed
+  if (state === 'running' || byUser || read === undefined) return formatReasonForWorker(placed)
   return {
     local: `${worker} had split ${task}`,
     newReplica: 'had a new replica',
@@ -54,23 +56,31 @@ export function formatReasonForPlacedTask(placed: PlacedTask): string {
 /** Returns the line below the workers. It is about the data that crosses the network. */
 function describeTraffic({ kind, queue, job }: MachinesModel, reads: readonly FileRead[]): string {
   const remote = reads.filter(({ task, source }) => source !== task.worker)
-  const [first] = remote
+  // The user's latest choice is assigned last.
+  const chosen = remote.filter(({ task }) => task.byUser)
+  const first = greatest(chosen, ({ task }) => task.assignment.id) ?? remote[0]
   if (kind === 'reduce') {
     const sources = groups(remote, ({ source }) => source).map(([source]) => source)
     if (first === undefined) return ''
     const hasEmpty = job?.maps.some(({ report }) => report?.partitions[first.task.task]?.records === 0)
     return `Reducer ${first.task.task} fetches from ${formatTruncatedList(sources, 4)} over the network.${hasEmpty ? ' Not every output has pairs for it.' : ''}`
   }
-  // The sentence above the figure explains the current placement.
-  if (first && isRemoteRead(first.task) && !first.task.isCurrent)
-    return `Split ${first.file.index} crosses the network, because ${explainRemoteRead(first.task, true)}.`
   const placed = queue.flatMap(({ latest }) => latest ?? [])
   const local = placed.filter((task) => !isRemoteRead(task)).length
-  return placed.length > 0 ? `Local reads: ${local} of ${count(placed.length, 'map task')}` : ''
+  const localReads = placed.length > 0 ? `Local reads: ${local} of ${count(placed.length, 'map task')}` : ''
+  // The sentence above the figure explains the current placement.
+  if (first === undefined || !isRemoteRead(first.task) || first.task.isCurrent) return localReads
+  return first.task.byUser
+    ? `${localReads}. Split ${first.file.index} crosses the network.`
+    : `Split ${first.file.index} crosses the network, because ${explainRemoteRead(first.task, true)}.`
 }
 
 /** Lays out the master's queue above the workers, each with its running tasks and the files on its disk. */
-export function buildMachinesScene(input: SceneInput<MapReduceState>, job: JobViewModel) {
+export function buildMachinesScene(
+  input: SceneInput<MapReduceState>,
+  job: JobViewModel,
+  { canAddWorker = false, movableTasks = [] }: OfferedJobGestures = {},
+) {
   const { frame, recording, keyStep, isAnimating } = input
   const space = fitFigureIntoBox(input, DESIGN)
   const isNarrow = isNarrowBox(input.box)
@@ -95,7 +105,16 @@ export function buildMachinesScene(input: SceneInput<MapReduceState>, job: JobVi
 
   const caption = { x: space.width / 2, y: height - (isNarrow ? 26 : 10) }
   const top = master.y + master.height + 8
-  const area = { x: 0, y: top, width: space.width, height: caption.y - 12 - top }
+  const bottom = caption.y - 12
+  const isButtonBesideMaster = (space.width - masterWidth) / 2 > ADD_BUTTON.width + 8
+  // A lesson needs the height for its workers. There the master's actions can add a worker.
+  const hasButtonRow = canAddWorker && !isButtonBesideMaster && input.canBuild
+  const addWorkerBox = hasButtonRow
+    ? { ...ADD_BUTTON, x: 0, y: bottom - ADD_BUTTON.height }
+    : canAddWorker && isButtonBesideMaster
+      ? { ...ADD_BUTTON, x: space.width - ADD_BUTTON.width, y: master.y + master.height - ADD_BUTTON.height }
+      : undefined
+  const area = { x: 0, y: top, width: space.width, height: bottom - top - (hasButtonRow ? ADD_BUTTON.height + 6 : 0) }
   const reads = machines.length <= 12 ? listFileReads(model, recording) : []
   const arrangement = (isNarrow ? arrangeMachinesInRows : arrangeMachinesInColumns)(machines, reads, area)
   const cards = arrangement?.cards ?? []
@@ -132,6 +151,8 @@ export function buildMachinesScene(input: SceneInput<MapReduceState>, job: JobVi
     space,
     isNarrow,
     master,
+    addWorkerBox,
+    movableTasks: model.kind === 'map' && queueItems.length > 0 ? movableTasks : [],
     queueBox,
     queueItems,
     cards,

@@ -1,4 +1,3 @@
-import { create } from 'zustand'
 import { withoutItem } from '../../../engine/text/collections.ts'
 import { planTaskLaunches } from '../../../protocols/mesos/framework/placement.ts'
 import {
@@ -13,7 +12,7 @@ import {
 import type { MesosActionInput } from '../../../protocols/mesos/scenario/config.ts'
 import type { FrameworkState, FrameworkTask } from '../../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
-import { findOffersAwaitingUser, type OfferAwaitingUser } from '../model/openOffers.ts'
+import { findOffersOpenToUser, type OfferOpenToUser } from '../model/openOffers.ts'
 
 /** Maps each task that the user has placed to its agent, in the order in which the tasks were placed. */
 export type DraftTaskPlacements = Readonly<Record<string, string>>
@@ -24,62 +23,22 @@ export interface UnsentOfferAnswer {
   /** The IDs of the offers that this draft answers, joined into one string so that they are easy to compare. */
   readonly offers: string
   readonly places: DraftTaskPlacements
-  /**
-   * `held` is the task that the user is dragging or has clicked. `over` is the agent on which the user is about to
-   * place it.
-   */
-  readonly held: string | undefined
-  readonly over: string | undefined
-  /** How long the unused resources must not be offered to this framework again, in seconds. */
-  readonly refuse_s: number
 }
 
-/** The props that all parts of the answer editor receive. */
-export interface OfferAnswerEditorPartProps {
-  answer: OfferAwaitingUser
-  draft: UnsentOfferAnswer
-  /** Returns the short label of a task, such as "H1". */
-  labelOf(task: string): string
+/** Returns the draft's placements of the tasks that wait for these offers. */
+export function getDraftPlacements(draft: UnsentOfferAnswer | undefined, answer: OfferOpenToUser): DraftTaskPlacements {
+  if (draft?.framework !== answer.framework || draft.offers !== answer.offers) return {}
+  const isWaiting = (task: string) => answer.waiting.some(([name]) => name === task)
+  return Object.fromEntries(Object.entries(draft.places).filter(([task]) => isWaiting(task)))
 }
 
-/** The store for the current draft. The draft is kept while the user views another step. */
-export const useUnsentOfferAnswer = create<{ readonly draft: UnsentOfferAnswer | undefined }>(() => ({
-  draft: undefined,
-}))
-
-/** Starts an empty draft for a framework's open offers. */
-export function openOfferAnswerEditor({ framework, offers, refuse_s }: OfferAwaitingUser): void {
-  const draft = { framework, offers, places: {}, held: undefined, over: undefined, refuse_s }
-  useUnsentOfferAnswer.setState({ draft })
-}
-
-export function editUnsentOfferAnswer(change: Partial<UnsentOfferAnswer>): void {
-  useUnsentOfferAnswer.setState(({ draft }) => ({ draft: draft && { ...draft, ...change } }))
-}
-
-/** Deselects the task that the user is dragging or has clicked, and applies `change` to the draft. */
-export function deselectWaitingTask(change: Partial<UnsentOfferAnswer> = {}): void {
-  editUnsentOfferAnswer({ ...change, held: undefined, over: undefined })
-}
-
-export function closeOfferAnswerEditor(): void {
-  useUnsentOfferAnswer.setState({ draft: undefined })
-}
-
-/** Returns the offers that a draft answers, or undefined if they are not waiting for an answer at this step. */
-export function findOfferAnsweredByDraft(
-  draft: UnsentOfferAnswer | undefined,
-  world: MesosWorld,
-): OfferAwaitingUser | undefined {
-  if (draft === undefined) return undefined
-  return findOffersAwaitingUser(world).find(
-    ({ framework, offers }) => framework === draft.framework && offers === draft.offers,
-  )
-}
+/** Returns the offers that a draft answers, or undefined if they are not open at this step. */
+export const findOfferAnsweredByDraft = (draft: UnsentOfferAnswer | undefined, world: MesosWorld) =>
+  draft && findOffersOpenToUser(world).find((answer) => Object.keys(getDraftPlacements(draft, answer)).length > 0)
 
 /** Returns each agent's offered resources minus the placed tasks. These resources go back to the master. */
 export function getUnusedOfferedResources(
-  { offered, waiting }: OfferAwaitingUser,
+  { offered, waiting }: OfferOpenToUser,
   placements: DraftTaskPlacements,
 ): Map<string, Resources> {
   const left = new Map(offered)
@@ -92,7 +51,7 @@ export function getUnusedOfferedResources(
 
 /** Returns the effect of placing a task on an agent, given the tasks that are already placed. */
 export function previewTaskPlacement(
-  answer: OfferAwaitingUser,
+  answer: OfferOpenToUser,
   placements: DraftTaskPlacements,
   name: string,
   agent: string,
@@ -123,13 +82,7 @@ export function previewTaskPlacement(
   }
 }
 
-/**
- * Previews placing the task that the user holds on the agent under the pointer. Returns undefined if either is missing.
- */
-export const previewPlacementOfDraggedTask = (answer: OfferAwaitingUser, { places, held, over }: UnsentOfferAnswer) =>
-  held === undefined || over === undefined ? undefined : previewTaskPlacement(answer, places, held, over)
-
-export const getWaitingTask = ({ waiting }: OfferAwaitingUser, name: string): FrameworkTask =>
+export const getWaitingTask = ({ waiting }: OfferOpenToUser, name: string): FrameworkTask =>
   (waiting.find(([one]) => one === name) as (typeof waiting)[number])[1]
 
 export function findAgentsWithRoomForTask(task: Resources, left: ReadonlyMap<string, Resources>): string[] {
@@ -138,7 +91,7 @@ export function findAgentsWithRoomForTask(task: Resources, left: ReadonlyMap<str
 
 /** Places the remaining tasks greedily, keeping the user's placements. */
 export function placeRemainingTasks(
-  answer: OfferAwaitingUser,
+  answer: OfferOpenToUser,
   placements: DraftTaskPlacements,
   state: FrameworkState,
 ): DraftTaskPlacements {
@@ -148,13 +101,11 @@ export function placeRemainingTasks(
   return { ...placements, ...Object.fromEntries(launches.map(({ task, agent }) => [task, agent])) }
 }
 
-/** Converts the draft to a scenario action: `accept` with its launches, or `decline` if no task is placed. */
+/** Returns the action that launches the placed tasks and declines the rest of the offer. */
 export function convertOfferAnswerToAction(
-  answer: OfferAwaitingUser,
-  { places, refuse_s }: UnsentOfferAnswer,
+  { framework, isInFlight }: OfferOpenToUser,
+  places: DraftTaskPlacements,
 ): MesosActionInput {
   const launches = Object.entries(places).map(([task, agent]) => ({ task, agent }))
-  return launches.length === 0
-    ? { do: 'decline', framework: answer.framework, refuse_s }
-    : { do: 'accept', framework: answer.framework, launches, refuse_s }
+  return { do: 'accept', framework, launches, ...(isInFlight && { on_arrival: true }) }
 }

@@ -1,19 +1,19 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { changedValueInSentence, nodeInSentence, say } from '../../../narration/sentence.ts'
+import { changedValueInSentence, say } from '../../../narration/sentence.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import { RESOURCE_LABELS, sumOfferedResourcesByAgent, sumResources } from '../../../protocols/mesos/resources.ts'
 import { getMesosOperationsAbout } from '../../../protocols/mesos/result.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { formatMesosTaskLabel, getAllFrameworkStyles } from '../model/frameworkStyle.ts'
-import { getUnansweredOffers, type OfferAwaitingUser } from '../model/openOffers.ts'
+import { getUnansweredOffers, type OfferOpenToUser } from '../model/openOffers.ts'
 import { formatResourcesInWords } from '../text.ts'
 import {
+  type DraftTaskPlacements,
   findAgentsWithRoomForTask,
   getUnusedOfferedResources,
   getWaitingTask,
   previewTaskPlacement,
-  type UnsentOfferAnswer,
 } from './draft.ts'
 
 /** Says what the user's answers have done so far. Returns undefined before the first answer. */
@@ -36,43 +36,53 @@ export function narrateSentOfferAnswers(world: MesosWorld, framework: string): S
   return cpus > 0 ? say`${move} Your new offer has ${formatCount(cpus, 'CPU')}.` : move
 }
 
-/** Returns the narration while the user composes an answer. It previews the effect of the next placement. */
+/** Returns a function that gives the short label of a framework's task, such as "H1". */
+export function createTaskLabeler(world: MesosWorld, framework: string): (task: string) => string {
+  const identity = getAllFrameworkStyles(world).get(framework)
+  const { tasks } = frameworkStateOf(world, framework)
+  return (task) => formatMesosTaskLabel(identity, task, tasks[task]?.job)
+}
+
+/** Describes the placements that the user has not sent yet. */
 export function narrateUnsentOfferAnswer(
-  answer: OfferAwaitingUser,
-  draft: UnsentOfferAnswer,
+  places: DraftTaskPlacements,
   labelOf: (task: string) => string,
   feedback?: string,
 ): Sentence {
-  const { places, held, over } = draft
-  const you = say`You are ${nodeInSentence(answer.framework)}’s scheduler.`
-  if (held === undefined) {
-    const placed = Object.entries(places).map(([task, agent]) => `${labelOf(task)} on ${agent}`)
-    if (placed.length > 0 && feedback !== undefined)
-      return say`You will launch ${formatTruncatedNameList(placed)}. ${changedValueInSentence(feedback)}`
-    if (placed.length > 0)
-      return say`${you} You will launch ${changedValueInSentence(formatTruncatedNameList(placed))} and decline the rest of the offer.`
-    return answer.waiting.length === 0
-      ? say`${you} You have no waiting tasks, so decline the offer and let other frameworks use the resources.`
-      : say`${you} Place tasks on the offered agents. Resources that you do not use return to the master.`
-  }
+  const placed = formatTruncatedNameList(Object.entries(places).map(([task, agent]) => `${labelOf(task)} on ${agent}`))
+  return feedback === undefined
+    ? say`You will launch ${changedValueInSentence(placed)} and decline the rest of the offer.`
+    : say`You will launch ${placed}. ${changedValueInSentence(feedback)}`
+}
+
+/** Previews the effect of dropping a task on an agent. Without an agent, it says where the task fits. */
+export function narrateTaskPlacement(
+  answer: OfferOpenToUser,
+  places: DraftTaskPlacements,
+  held: string,
+  over: string | undefined,
+  labelOf: (task: string) => string,
+): Sentence {
   const name = labelOf(held)
   const task = getWaitingTask(answer, held)
   if (over === undefined) {
     const { [held]: _, ...others } = places
     const agents = findAgentsWithRoomForTask(task, getUnusedOfferedResources(answer, others))
     return agents.length === 0
-      ? say`${you} ${name} needs ${formatResourcesInWords(task)} and ${changedValueInSentence('fits on none of the offered agents')}.`
-      : say`${you} ${name} needs ${formatResourcesInWords(task)} and fits on ${formatTruncatedNameList(agents)}.`
+      ? say`Task ${name} needs ${formatResourcesInWords(task)} and ${changedValueInSentence('fits on none of the offered agents')}.`
+      : say`Task ${name} needs ${formatResourcesInWords(task)} and fits on ${formatTruncatedNameList(agents)}.`
   }
+  if (!answer.offered.has(over))
+    return say`Task ${name} cannot run on agent ${over}, because ${changedValueInSentence(`the offer to ${answer.framework} does not include ${over}`)}.`
   const { isPossible, left, spent, stranded, others } = previewTaskPlacement(answer, places, held, over)
   if (!isPossible)
-    return say`${you} ${name} needs ${formatResourcesInWords(task)}, but agent ${over} has only ${changedValueInSentence(formatResourcesInWords(left))} left.`
+    return say`Task ${name} needs ${formatResourcesInWords(task)}, but the offer has only ${changedValueInSentence(formatResourcesInWords(left))} left on agent ${over}.`
   const remainderText =
     spent.length === 0
       ? `that agent has ${formatResourcesInWords(left)} left`
       : `that agent has no ${spent.map((kind) => RESOURCE_LABELS[kind]).join(' or ')} left`
-  if (stranded.length === 0) return say`${you} If you place ${name} on ${over}, ${remainderText}.`
+  if (stranded.length === 0) return say`If you place ${name} on ${over}, ${remainderText}.`
   const verb = stranded.length === 1 ? 'fits' : 'fit'
-  const loss = say`${you} If you place ${name} on ${over}, ${remainderText}, and ${changedValueInSentence(`${formatTruncatedNameList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
+  const loss = say`If you place ${name} on ${over}, ${remainderText}, and ${changedValueInSentence(`${formatTruncatedNameList(stranded.map(labelOf))} no longer ${verb} anywhere`)}.`
   return others.length === 0 ? loss : say`${loss} You could use ${formatTruncatedNameList(others)} instead.`
 }

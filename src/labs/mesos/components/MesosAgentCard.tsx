@@ -15,6 +15,7 @@ import { stackItems } from '../layout/stack.ts'
 import { getFrameworkColors } from '../model/frameworkStyle.ts'
 import { formatResourcesInWords, RESOURCE_TITLES } from '../text.ts'
 import { getCardPropsOfNode, getFadingClassOfAgent, MesosHighlightedText, MesosTaskChip } from './figureParts.tsx'
+import { MesosHandle } from './MesosHandles.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
 
 /** Shortens “H1 input, H2 input” to “H1, H2 input”, which leaves space for the agent's capacity. */
@@ -42,11 +43,12 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
   const notes = isDown
     ? ['Crashed']
     : [...(status === 'joining' ? ['not registered'] : []), formatResourcesInWords(total)]
+  const note = firstTextThatFits(notes, titleRest.width - fileWidth, density.textSize)
+  const sizeWidth = estimateTextWidth(note ?? '', density.textSize) + 8
   return (
     <FigureCard
       {...getCardPropsOfNode(agent)}
-      {...{ box, density, title }}
-      note={firstTextThatFits(notes, titleRest.width - fileWidth, density.textSize)}
+      {...{ box, density, title, note }}
       noteStyle={{ anchor: 'start', weight: isDown ? 620 : 450 }}
       className={getFadingClassOfAgent(agent)}
     >
@@ -91,6 +93,13 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
         ) : (
           showsTasks && <TaskChips x={cellsAt.x} y={executorsY} right={x + width} cells={cells} />
         ))}
+      {note === formatResourcesInWords(total) && (
+        <MesosHandle
+          node={name}
+          box={{ x: titleRest.x - 4, y: titleY - 12, width: sizeWidth, height: 24 }}
+          isUnderlined
+        />
+      )}
     </FigureCard>
   )
 }, areEqualAsJson)

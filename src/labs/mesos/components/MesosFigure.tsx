@@ -41,13 +41,24 @@ function Cluster({ onOpenMessage, ...props }: ClusterFigureProps) {
   const { layout, agentSummary } = scene
   const { master, agentArea } = layout
   const [firstFramework] = layout.frameworks.values()
+  // In a lesson, the add buttons end the headings' lines.
+  const addButtons = layout.addRow ? undefined : scene.addButtons
+  const isPlacing = scene.frameworks.some(
+    ({ name, draggableTasks }) => name === scene.awaitedAnswer?.framework && draggableTasks.length > 0,
+  )
   // All cards write their shares in the same form.
   const hasShortShares = !scene.frameworks.every(fitsLongShare)
   return (
     <>
       {layout.isWide && (
         <>
-          <Heading box={agentArea} title={agentSummary ? '' : 'Agents'} notes={agentSummary ?? ['run the tasks']} />
+          <Heading
+            box={{ ...agentArea, width: agentArea.width - (addButtons?.agent?.width ?? 0) }}
+            title={agentSummary ? '' : 'Agents'}
+            notes={
+              agentSummary ?? (isPlacing ? ['Drag a task onto an agent.', 'Drop a task here.'] : ['run the tasks'])
+            }
+          />
           <Heading
             box={{ ...master, width: master.width + 100 }}
             title={formatMesosMasterTitle(scene.master.name)}
@@ -58,7 +69,15 @@ function Cluster({ onOpenMessage, ...props }: ClusterFigureProps) {
             }
           />
           {firstFramework && (
-            <Heading box={{ ...firstFramework, y: master.y }} title="Frameworks" notes={['place tasks']} />
+            <Heading
+              box={{
+                ...firstFramework,
+                y: master.y,
+                width: firstFramework.width - (addButtons?.framework?.width ?? 0),
+              }}
+              title="Frameworks"
+              notes={['place tasks']}
+            />
           )}
         </>
       )}

@@ -1,4 +1,4 @@
-import { memo } from 'react'
+import { Fragment, memo, use } from 'react'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { layOutCard } from '../../../scene/graphics/cardLayout.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
@@ -8,7 +8,10 @@ import { type FrameworkTaskBox, TASK_BLOCK } from '../layout/frameworkCards.ts'
 import { type FrameworkShape, widthOfMesosTaskChip } from '../layout/nodeShapes.ts'
 import { heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
 import { type FrameworkStyle, getFrameworkColors, getFrameworkFill } from '../model/frameworkStyle.ts'
+import { formatTaskGrip } from '../model/openOffers.ts'
 import { getCardPropsOfNode, MesosHighlightedText, MesosTaskChip } from './figureParts.tsx'
+import styles from './MesosFigure.module.css'
+import { MesosHandle, OpenSizePopupContext } from './MesosHandles.tsx'
 import { ResourceCells } from './ResourceCells.tsx'
 
 /** Returns whether a framework's card has space for the longest version of its share. */
@@ -25,14 +28,21 @@ interface FrameworkCardProps {
 
 /** Draws a framework with its share and its tasks. */
 export const MesosFrameworkCard = memo(function MesosFrameworkCard({ framework, hasShortShare }: FrameworkCardProps) {
-  const { name, identity, box, density, lines, status, share, waiting } = framework
+  const { name, identity, box, density, lines, status, share, waiting, draggableTasks } = framework
+  const gripOf = (tasks: readonly string[]) => {
+    const task = draggableTasks.find((one) => tasks.includes(one))
+    return task && formatTaskGrip(name, task)
+  }
   const { line, ink } = getFrameworkColors(identity)
   const notes = {
     down: ['Crashed'],
     joining: ['not registered', 'joining'],
     member: waiting ?? (hasShortShare ? share.slice(-1) : share),
   }[status]
-  const { note, title } = layOutCard(box, { title: name, note: notes, hasSwatch: true, density })
+  const layOut = (hasSwatch: boolean) => layOutCard(box, { title: name, note: notes, hasSwatch, density })
+  // The swatch gives way to the share, which has the framework's color too.
+  const hasSwatch = status !== 'member' || layOut(true).note.text !== '' || layOut(false).note.text === ''
+  const { note, title } = layOut(hasSwatch)
   const isHighlighted = framework.hasShareChanged && status === 'member'
   const noteStyle = status === 'member' ? { weight: 650, fill: ink } : {}
   return (
@@ -41,7 +51,7 @@ export const MesosFrameworkCard = memo(function MesosFrameworkCard({ framework, 
       {...{ box, density, noteStyle }}
       title={name}
       note={isHighlighted ? undefined : notes}
-      swatch={{ fill: getFrameworkFill(identity), stroke: line }}
+      swatch={hasSwatch ? { fill: getFrameworkFill(identity), stroke: line } : undefined}
     >
       {isHighlighted && (
         <MesosHighlightedText
@@ -53,8 +63,19 @@ export const MesosFrameworkCard = memo(function MesosFrameworkCard({ framework, 
           {...noteStyle}
         />
       )}
-      {lines.map((task) => (
-        <FrameworkTask key={task.box.y} line={task} identity={identity} />
+      {lines.map((task, i) => (
+        // A drag's sentence can resize the figure, and a touch is canceled if its element is replaced.
+        <Fragment key={i}>
+          <FrameworkTask line={task} identity={identity} />
+          {task.sizedTasks && (
+            <MesosHandle
+              node={name}
+              tasks={task.sizedTasks}
+              box={{ ...task.box, height: task.box.height - (task.scale ? TASK_BLOCK.gap : 0) }}
+              grip={gripOf(task.sizedTasks)}
+            />
+          )}
+        </Fragment>
       ))}
     </FigureCard>
   )
@@ -63,6 +84,7 @@ export const MesosFrameworkCard = memo(function MesosFrameworkCard({ framework, 
 function FrameworkTask({ line, identity }: { line: FrameworkTaskBox; identity: FrameworkStyle }) {
   const { task, texts, isActive, demand, input, box, scale } = line
   const { ink, tint } = getFrameworkColors(identity)
+  const className = use(OpenSizePopupContext) && line.sizedTasks ? styles.resizable : undefined
   if (!scale || !demand) {
     const { y } = rectCenter(box)
     const height = Math.min(20, box.height - 2)
@@ -71,7 +93,14 @@ function FrameworkTask({ line, identity }: { line: FrameworkTaskBox; identity: F
     return (
       <g>
         {task && <MesosTaskChip box={chip} label={task} identity={identity} isSolid={isActive} />}
-        <FigureText x={box.x + indent} y={y} text={texts} width={box.width - indent + 4} size={13} />
+        <FigureText
+          x={box.x + indent}
+          y={y}
+          text={texts}
+          width={box.width - indent + 4}
+          size={13}
+          className={className}
+        />
       </g>
     )
   }
@@ -91,6 +120,7 @@ function FrameworkTask({ line, identity }: { line: FrameworkTaskBox; identity: F
         size={13.5}
         fill={ink}
         hasBoldPrefix
+        className={className}
       />
       <ResourceCells x={x} y={cellsY} groups={[{ id: 'task', use: 'task', amount: demand, identity }]} scale={scale} />
       <FigureText

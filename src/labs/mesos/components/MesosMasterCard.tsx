@@ -15,8 +15,6 @@ import { OfferTicketRowCard } from './OfferTicketRowCard.tsx'
 
 export interface MesosFigureProps {
   scene: MesosScene
-  /** Called when the user clicks the offer that is waiting for an answer. */
-  onAnswer?: (() => void) | undefined
 }
 
 const NOTCH_RADIUS = 8
@@ -25,7 +23,7 @@ const NOTCH_RADIUS = 8
  * Draws the master with its record of each agent's free resources. A ticket with one perforated part for each agent
  * encloses the resources that the master offers.
  */
-export function MesosMasterCard({ scene, onAnswer }: MesosFigureProps) {
+export function MesosMasterCard({ scene }: MesosFigureProps) {
   const { layout, master, rows, receivers, awaitedAnswer, scheduling } = scene
   const box = layout.master
   const isTicket = receivers.length > 0
@@ -49,7 +47,6 @@ export function MesosMasterCard({ scene, onAnswer }: MesosFigureProps) {
       : layout.isWide
         ? [...(scheduling ? [`Allocation: ${scheduling}`, `Rule: ${scheduling}`, scheduling] : []), 'No open offer']
         : [title]
-  // The ticket's title is a button while the offer waits for the user's answer.
   const isAwaited = awaitedAnswer !== undefined && isTicket
   const titles = isTicket ? offerTitles : idleTitles
   const size = isRoomy ? 15 : 13
@@ -60,48 +57,40 @@ export function MesosMasterCard({ scene, onAnswer }: MesosFigureProps) {
     2 * size - 3,
   )
   return (
-    <>
-      <FigureCard
-        {...getCardPropsOfNode({ ...master, active: master.active === true && !isTicket })}
-        {...{ box, density }}
-        title=""
-        frame={isTicket && rows.every((row) => row.isOffered) ? NO_FRAME : undefined}
-        className={styles.clickable}
-      >
-        {isTicket && (
-          <path
-            className={styles.frame}
-            d={tickets.map(getTicketOutline).join('')}
-            {...OFFER_PAINT}
-            fill="var(--paper)"
-            strokeWidth={1.75}
+    <FigureCard
+      {...getCardPropsOfNode({ ...master, active: master.active === true && !isTicket })}
+      {...{ box, density }}
+      title=""
+      frame={isTicket && rows.every((row) => row.isOffered) ? NO_FRAME : undefined}
+      className={styles.clickable}
+    >
+      {isTicket && (
+        <path
+          className={styles.frame}
+          d={tickets.map(getTicketOutline).join('')}
+          {...OFFER_PAINT}
+          fill="var(--paper)"
+          strokeWidth={1.75}
+        />
+      )}
+      <g strokeWidth={1.25} strokeLinecap="round">
+        <path d={dividers.map((row) => lineAt(row.box.y)).join('')} stroke="var(--line)" />
+        <path d={cuts.map(lineAt).join('')} stroke="var(--msg)" strokeDasharray="1 6" />
+      </g>
+      {rows.map((row, i) =>
+        master.status === 'down' ? (
+          <LostRecord key={row.box.y} row={row} isOneAgent={layout.hasRows} />
+        ) : (
+          <OfferTicketRowCard
+            key={row.box.y}
+            row={row}
+            isOnlySubject={subjects.length === 1 && subjects[0] === row}
+            capacities={scene.rowCapacities}
+            agent={layout.hasRows ? scene.agents[i] : undefined}
           />
-        )}
-        <g strokeWidth={1.25} strokeLinecap="round">
-          <path d={dividers.map((row) => lineAt(row.box.y)).join('')} stroke="var(--line)" />
-          <path d={cuts.map(lineAt).join('')} stroke="var(--msg)" strokeDasharray="1 6" />
-        </g>
-        {rows.map((row, i) =>
-          master.status === 'down' ? (
-            <LostRecord key={row.box.y} row={row} isOneAgent={layout.hasRows} />
-          ) : (
-            <OfferTicketRowCard
-              key={row.box.y}
-              row={row}
-              isOnlySubject={subjects.length === 1 && subjects[0] === row}
-              capacities={scene.rowCapacities}
-              agent={layout.hasRows ? scene.agents[i] : undefined}
-            />
-          ),
-        )}
-      </FigureCard>
-      {/* biome-ignore lint/a11y/noStaticElementInteractions: keyboard users have the Place button */}
-      <g
-        className={styles.clickable}
-        pointerEvents={onAnswer ? undefined : 'none'}
-        data-ticket={receivers[0]}
-        onClick={onAnswer}
-      >
+        ),
+      )}
+      <g data-ticket={receivers[0]}>
         <LabeledBox
           box={tab}
           shape={
@@ -118,7 +107,7 @@ export function MesosMasterCard({ scene, onAnswer }: MesosFigureProps) {
           {...(isAwaited && { fill: 'var(--on-msg)' })}
         />
       </g>
-    </>
+    </FigureCard>
   )
 }
 

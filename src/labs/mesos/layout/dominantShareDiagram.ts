@@ -30,6 +30,7 @@ import { fillShareBar, type ShareBarLayout, type ShareBarTask } from './shareBar
 interface FrameworkInShareDiagram extends MesosNodeAppearance {
   readonly identity: FrameworkStyle
   readonly tasks: readonly ShareBarTask[]
+  readonly taskNames: readonly string[]
   /** The labels of the tasks that the master has not allocated yet. */
   readonly waiting: readonly string[]
   /** The resources that each task needs, if all tasks need the same. */
@@ -310,6 +311,7 @@ function describeFramework(
         }),
       ),
     ],
+    taskNames: Object.keys(tasks),
     waiting: toggles.tasks ? waiting.map(labelOf) : [],
     demand: first && all.every((task) => resourcesEqual(task, first)) ? first : undefined,
     kind,

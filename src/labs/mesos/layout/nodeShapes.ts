@@ -68,6 +68,8 @@ export interface FrameworkShape extends MesosNodeAppearance {
   readonly hasShareChanged: boolean
   /** Whether the framework has received an offer and has not answered it yet. */
   readonly holdsOffer: boolean
+  /** The tasks that the user can drag onto an agent, those without a place first. */
+  readonly draggableTasks: readonly string[]
 }
 
 export const widthOfMesosTaskChip = (label: string): number => Math.max(34, estimateTextWidth(label, 13) + 14)

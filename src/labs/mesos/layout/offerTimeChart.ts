@@ -1,5 +1,6 @@
 import { sum } from 'd3-array'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { getMesosOperationsAbout, utilizationOfMesosCluster } from '../../../protocols/mesos/result.ts'
 import type { FrameworkState, MesosNodeState } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
@@ -114,6 +115,7 @@ export function buildOfferTimeChart(
   const isAllDeclined = drawnOffers.length > 0 && drawnOffers.every(({ isMark }) => isMark)
   const isUniform = isAllDeclined && drawnOffers.length > 1 && !otherAmount
   const offerRow = {
+    node: mesosLeaderOf(frame),
     titles: isAllDeclined ? ['Declined'] : ['Master'],
     subtitles: isUniform ? [`offers of ${amount}`, `${amount}`] : ['offers'],
     // Locked resources are idle, so an offer is gray.

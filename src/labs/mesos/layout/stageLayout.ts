@@ -40,6 +40,7 @@ export interface MesosStageLayout {
   /** Whether the frameworks are to the right of the master. In a narrow figure, they are above the master. */
   readonly isWide: boolean
   readonly frameworks: ReadonlyMap<string, PixelRect>
+  readonly frameworkColumn: PixelRect
   readonly frameworkDensity: CardDensity
   readonly master: PixelRect
   /** The small cards of the masters other than the leader, below the leader's card. */
@@ -50,6 +51,8 @@ export interface MesosStageLayout {
   readonly agents: readonly AgentLayout[]
   /** One square for each agent. It replaces `agents` if there are too many agents for cards. */
   readonly grid: AgentGridGeometry | undefined
+  /** The row below the cards in which the user's own cluster has its add buttons. */
+  readonly addRow: PixelRect | undefined
 }
 
 /** The size of the stage on a laptop. On a larger stage, the figure is enlarged. */
@@ -68,6 +71,7 @@ const MIN_GRID_CARD_WIDTH = 72
 /** In a narrow figure, offers travel in this gap below the frameworks. */
 const NARROW_OFFER_LANE = 52
 const MIN_GRID_HEIGHT = 150
+const ADD_ROW = { height: 36, gap: 16 } as const
 
 /**
  * Lays out the figure as three columns: the agents, the master and the frameworks. Tasks travel in the gap to the left
@@ -75,7 +79,7 @@ const MIN_GRID_HEIGHT = 150
  */
 export function layOutMesosStage(
   { agents, frameworks, tasks, standbys, tasksAtEnd }: MesosAgentsAndFrameworks,
-  { box, textScale }: Pick<FigureArea, 'box' | 'textScale'>,
+  { box, textScale, canBuild = false }: Pick<FigureArea, 'box' | 'textScale'> & { readonly canBuild?: boolean },
 ): MesosStageLayout {
   const zoom = Math.max(1, textScale, Math.min(box.width / REFERENCE_SIZE.width, box.height / REFERENCE_SIZE.height))
   const space = createFigureSpace(box, zoom, { left: isNarrowBox(box) ? 12 : 32 })
@@ -83,7 +87,8 @@ export function layOutMesosStage(
     x: 0,
     y: 8,
     width: space.width,
-    height: space.height - (box.height < 380 || isNarrowBox(box) ? 18 : 24),
+    height:
+      space.height - (box.height < 380 || isNarrowBox(box) ? 18 : 24) - (canBuild ? ADD_ROW.height + ADD_ROW.gap : 0),
   }
   const { width } = area
   const isWide =
@@ -99,8 +104,10 @@ export function layOutMesosStage(
   const sharedHeight = area.height - NARROW_OFFER_LANE - standbysHeight
   const spareHeight = sharedHeight - (rowsHeight + 30 <= sharedHeight ? rowsHeight : MIN_GRID_HEIGHT)
   const pitchWithSizes = Math.min(heightOfLowestFrameworkCard(taskCount), Math.floor(spareHeight))
+  // In the user's own cluster, a card needs space for a task and for the button that adds one.
+  const minPitch = canBuild ? 68 : 30
   const frameworkPitch =
-    frameworkRows > 1 ? MIN_FRAMEWORK_SIZE.height : clamp(Math.max(area.height - 324, pitchWithSizes), 30, 84)
+    frameworkRows > 1 ? MIN_FRAMEWORK_SIZE.height : clamp(Math.max(area.height - 324, pitchWithSizes), minPitch, 84)
   const top = isWide ? HEADING_HEIGHT : frameworkRows * frameworkPitch + NARROW_OFFER_LANE
   const available = area.height - top - standbysHeight
   const height = Math.min(
@@ -174,6 +181,7 @@ export function layOutMesosStage(
     area,
     isWide,
     frameworks: createMap(frameworks, (_, i) => frameworkCards[order.indexOf(i)] as PixelRect),
+    frameworkColumn,
     frameworkDensity: chooseFrameworkDensity(frameworkCards, taskCount),
     master,
     standbys: createMap(standbys, (_, i) => standbyBoxes[i] as PixelRect),
@@ -181,5 +189,8 @@ export function layOutMesosStage(
     hasRows,
     agents: hasCards ? layOutAgentCards(agents, agentArea, columns) : [],
     grid: hasCards ? undefined : layOutAgentGrid(agents.length, agentArea),
+    addRow: canBuild
+      ? { x: 0, y: y + height + standbysHeight + ADD_ROW.gap, width, height: ADD_ROW.height }
+      : undefined,
   }
 }

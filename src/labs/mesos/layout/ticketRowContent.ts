@@ -56,9 +56,13 @@ export function layOutTicketRowContent(row: OfferTicketRow, capacities: readonly
   const { box, density } = layOutTicketRowFrame(row.box)
   const { title, note, bodyBox } = layOutCard(box, { title: row.name, note: row.amounts, density })
   const { x, width } = bodyBox
+  const gainsFullAmount =
+    note.text !== row.amounts[0] &&
+    bodyBox.height >= PREFERRED_BODY.height &&
+    firstTextThatFits(row.amounts, width, density.textSize) === row.amounts[0]
   // The amount gets a line of its own if it does not fit beside the name. In a single row, the name and the amount grow
   // as agents register, and the cells must not move then.
-  const hasOwnLine = note.text === '' || capacities.length === 1
+  const hasOwnLine = note.text === '' || gainsFullAmount || capacities.length === 1
   const amountHeight = hasOwnLine && bodyBox.height >= NOTE_HEIGHT ? NOTE_HEIGHT : 0
   const amountAt = amountHeight > 0 ? { x, y: bodyBox.y + amountHeight / 2 } : { x: note.x, y: title.y }
   const amount = firstTextThatFits([...row.amounts, row.cpuAmount], x + width - amountAt.x, density.textSize) ?? ''

@@ -40,7 +40,7 @@ export interface PlacementVerdict {
  * the resources that the earlier tasks have left.
  */
 export function explainPlacementChoice(
-  { tasks, policy }: Pick<FrameworkState, 'tasks' | 'policy'>,
+  { tasks, policy, offerAnsweredByUser }: Pick<FrameworkState, 'tasks' | 'policy' | 'offerAnsweredByUser'>,
   identity: FrameworkStyle | undefined,
   parts: OfferedResourceList,
   launches: readonly TaskLaunch[],
@@ -49,7 +49,9 @@ export function explainPlacementChoice(
   const comparisons = launches.flatMap((launch) => {
     const prefers = tasks[launch.task]?.prefers ?? []
     const isLocal = prefers.includes(launch.agent)
-    const reasonFor = isLocal ? 'local' : policy === 'manual' ? 'manual' : prefers.length > 0 ? 'remote' : 'inTurn'
+    const isByUser =
+      policy === 'manual' || (offerAnsweredByUser !== undefined && tasks[launch.task]?.offer === offerAnsweredByUser)
+    const reasonFor = isLocal ? 'local' : isByUser ? 'manual' : prefers.length > 0 ? 'remote' : 'inTurn'
     const label = formatMesosTaskLabel(identity, launch.task, launch.job)
     return [...left].map(([agent, free]): { agent: string; label: string; reason: PlacementVerdict['reason'] } => {
       if (agent === launch.agent) {

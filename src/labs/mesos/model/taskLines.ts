@@ -5,6 +5,7 @@ import { copyResources, type Resources } from '../../../protocols/mesos/resource
 import type { MesosOperationDescription } from '../../../protocols/mesos/result.ts'
 import type { FrameworkTask } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
+import type { DraftTaskPlacements } from '../answer/draft.ts'
 import { formatFrameworkTaskCounts, formatResourcesInWords } from '../text.ts'
 import { type FrameworkStyle, formatMesosTaskLabel } from './frameworkStyle.ts'
 
@@ -15,6 +16,8 @@ export interface FrameworkTaskLine {
   /** From the longest version to the shortest. */
   readonly texts: readonly string[]
   readonly isActive?: boolean
+  /** The names of the tasks whose size the line stands for. */
+  readonly sizedTasks?: readonly string[] | undefined
   /** The resources of the single task, until the master has received it. */
   readonly demand?: Resources | undefined
   /** Names the agents that store the input of a task with a `demand`. */
@@ -24,15 +27,15 @@ export interface FrameworkTaskLine {
 /**
  * Describes a framework's tasks in at most `maxLines` lines: one line for each task, or else for each job, state and size, or
  * else one line for all tasks. With `blocked`, a launched task is blocked while another task waits. With `files`,
- * a finished task says where it read its input.
+ * a finished task says where it read its input. `places` is the user's unsent answer.
  */
 export function listFrameworkTaskLines(
   world: MesosWorld,
   identity: FrameworkStyle,
   maxLines: number,
-  { blocked = false, files = false } = {},
+  { blocked = false, files = false, showsAllSizes = false, places = {} as DraftTaskPlacements } = {},
 ): FrameworkTaskLine[] {
-  const { tasks } = frameworkStateOf(world, identity.name)
+  const { tasks, queue } = frameworkStateOf(world, identity.name)
   const entries = Object.entries(tasks)
   if (maxLines < 1) return []
   if (entries.length === 0) return [{ texts: ['No tasks yet'] }]
@@ -62,6 +65,9 @@ export function listFrameworkTaskLines(
         texts.unshift(`${status} ${place} (unreported)`, `${status} (unreported)`)
       const isChosen = status === 'assigned' && inReplies.includes(name)
       if (isChosen) texts.unshift(`${needs} → ${task.agent}`)
+      if (places[name]) texts.unshift(`${needs} → ${places[name]}`, `goes to ${places[name]}`)
+      const isSizeAdded = showsAllSizes && status === 'running'
+      if (isSizeAdded) texts.unshift(`${needs} ${place}`, needs)
       const demand = status === 'waiting' || isChosen ? copyResources(task) : undefined
       const input =
         demand && files && task.prefers.length > 0 ? `input on ${formatTruncatedNameList(task.prefers)}` : undefined
@@ -69,6 +75,7 @@ export function listFrameworkTaskLines(
         task: formatMesosTaskLabel(identity, name, task.job),
         texts: [...texts, status],
         isActive,
+        sizedTasks: status === 'waiting' || isSizeAdded ? [name] : undefined,
         demand,
         input,
       }
@@ -76,26 +83,33 @@ export function listFrameworkTaskLines(
   }
   const countBy = (keyOfWaiting: (task: FrameworkTask) => string) =>
     groups(
-      Object.values(tasks),
-      ({ job }) => job,
-      statusOf,
-      (task) => (task.state === 'waiting' ? keyOfWaiting(task) : ''),
+      entries,
+      ([, { job }]) => job,
+      ([, task]) => statusOf(task),
+      ([, task]) => (task.state === 'waiting' ? keyOfWaiting(task) : ''),
     ).flatMap(([job, statuses]) =>
       statuses.flatMap(([status, sizes]) => sizes.map(([, group]) => describeTaskGroup(job, status, group))),
     )
   return (
     [countBy((task) => formatResourcesInWords(task)), countBy(() => '')].find(({ length }) => length <= maxLines) ?? [
-      { texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`] },
+      {
+        texts: [formatFrameworkTaskCounts(tasks), `${entries.length} tasks`],
+        sizedTasks: queue.length > 0 ? queue : undefined,
+      },
     ]
   )
 }
 
-function describeTaskGroup(job: string | null, status: string, group: readonly FrameworkTask[]): FrameworkTaskLine {
+function describeTaskGroup(
+  job: string | null,
+  status: string,
+  group: readonly [string, FrameworkTask][],
+): FrameworkTaskLine {
   const prefix = job === null ? '' : `${job}: `
   const count = `${prefix}${group.length} ${status}`
   if (status !== 'waiting') return { texts: [count] }
-  const sizes = formatTaskSizes(group)
-  return { texts: [`${prefix}${sizes} waiting`, prefix + sizes, sizes, count] }
+  const sizes = formatTaskSizes(group.map(([, task]) => task))
+  return { texts: [`${prefix}${sizes} waiting`, prefix + sizes, sizes, count], sizedTasks: group.map(([name]) => name) }
 }
 
 /** Returns “3 × 2 CPUs, 4 GB”, or a list of such sizes. */

@@ -1,6 +1,7 @@
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
-import { findOfferAnsweredByDraft, useUnsentOfferAnswer } from '../answer/draft.ts'
+import { findOfferAnsweredByDraft } from '../answer/draft.ts'
+import { useUnsentOfferAnswer } from '../answer/draftStore.ts'
 import { getActiveFrameworkStyles } from '../model/frameworkStyle.ts'
 import { useMesosRun } from '../typedRun.ts'
 import { FrameworkRankingTable } from './FrameworkRankingTable.tsx'

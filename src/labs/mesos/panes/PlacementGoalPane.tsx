@@ -2,11 +2,11 @@ import { kindOfHandlerInput } from '../../../engine/run/stableNamesOfSteps.ts'
 import { jumpToStep } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
-import { findOfferAnsweredByDraft, useUnsentOfferAnswer } from '../answer/draft.ts'
+import { findOfferAnsweredByDraft } from '../answer/draft.ts'
+import { useUnsentOfferAnswer } from '../answer/draftStore.ts'
 import { checkPlacementConditions, isPlacementGoalMet } from '../answer/goal.ts'
 import { findOffersAwaitingUser } from '../model/openOffers.ts'
 import { findUserControlledFramework } from '../model/participants.ts'
-import { openEditorForFirstOffer } from '../suggestions.ts'
 import type { MesosRun } from '../typedRun.ts'
 import { useMesosRun } from '../typedRun.ts'
 import styles from './PlacementGoalPane.module.css'
@@ -35,19 +35,15 @@ export function PlacementGoalPane() {
   const parts = checkPlacementConditions(checkedWorld, framework, (answer && draft?.places) ?? {})
   const isMet = isPlacementGoalMet(parts)
   const verdict = isMet ? 'Your answer met the goal' : 'Your answer missed the goal'
-  const retry = (step: number) => {
-    jumpToStep(step - 1)
-    openEditorForFirstOffer()
-  }
   return (
     <section className={styles.pane} aria-label="Your goal" data-goal-met={answerStep && isMet}>
       <header>
         <h2 aria-live="polite">
           {answerStep === undefined || parts.length === 0 ? `Your goal as ${framework}’s scheduler` : verdict}
         </h2>
-        {answerStep !== undefined && !isMet && <Button onClick={() => retry(answerStep)}>Try again</Button>}
+        {answerStep !== undefined && !isMet && <Button onClick={() => jumpToStep(answerStep - 1)}>Try again</Button>}
       </header>
-      {parts.length === 0 && <p>Submit tasks to {framework}, then place them on the offered agents.</p>}
+      {parts.length === 0 && <p>Add tasks to {framework}, then drag them onto the offered agents.</p>}
       <ul>
         {parts.map(({ id, label, status, feedback }) => (
           <li key={id} data-goal-part={id} data-status={status}>

@@ -10,9 +10,10 @@ export function findFrameworkSettings(scenario: MesosScenario, name: string): Fr
   return findByName(allSettings(scenario), name)
 }
 
-/** Whether the user answers the offers of at least one framework. The script may answer them instead. */
+/** Whether the user answers all offers of at least one framework. The script may answer them instead. */
 export const hasUserControlledFramework = (scenario: MesosScenario): boolean =>
-  allSettings(scenario).some(({ policy }) => policy === 'manual') && !scenario.actions.some(isScriptedAnswer)
+  allSettings(scenario).some(({ policy, declines_when_idle }) => policy === 'manual' && !declines_when_idle) &&
+  !scenario.actions.some(isScriptedAnswer)
 
 /** The page gives each answer of the user a step or a time. */
 const isScriptedAnswer = ({ do: verb, at_step, at_ms }: MesosScenario['actions'][number]): boolean =>
@@ -25,10 +26,14 @@ function allSettings({ config, actions }: MesosScenario): FrameworkConfig[] {
 
 /** Changes a framework's settings and runs the scenario again. */
 export function editFrameworkSettings(name: string, description: string, settings: Partial<FrameworkConfig>): void {
-  editMesosScenario(description, (old) => withFramework(old, name, settings))
+  editMesosScenario(description, (old) => withFrameworkSettings(old, name, settings))
 }
 
-function withFramework(old: MesosScenario, name: string, settings: Partial<FrameworkConfig>): MesosScenario {
+export function withFrameworkSettings(
+  old: MesosScenario,
+  name: string,
+  settings: Partial<FrameworkConfig>,
+): MesosScenario {
   const { config } = old
   const frameworks = config.frameworks.map((framework) =>
     framework.name === name ? { ...framework, ...settings } : framework,
@@ -66,7 +71,7 @@ export function listRoleQuotas(scenario: MesosScenario): { role: string; kept: R
 export function editRoleQuota(role: string, kept: Resources | undefined): void {
   editMesosScenario('the quota', (old) => {
     const hasDefaultRole = findFrameworkSettings(old, role)?.role === DEFAULT_ROLE
-    const scenario = hasDefaultRole ? withFramework(old, role, { role }) : old
+    const scenario = hasDefaultRole ? withFrameworkSettings(old, role, { role }) : old
     const { quota = [], ...config } = scenario.config
     const { cpus: _cpus, mem_gb: _mem_gb, ...others } = quota.find((item) => item.role === role) ?? { role }
     const own = { ...others, ...kept }

@@ -14,6 +14,10 @@ const HINTS = {
 export function getOverlayNodeMenuItems(node: DhtId, world: World<OverlayNodeState>): MenuItem[] {
   const isMember = getOverlayNodeStatus(world, node) === 'member'
   const hint = isMember ? 'Detect crashed nodes and repair this node’s routing tables' : 'This node has not joined yet'
-  const repair = { ...createActionMenuItem('Repair', hint, { do: 'repair', node }), disabled: !isMember }
+  const repair = {
+    ...createActionMenuItem('Repair', hint, { do: 'repair', node }),
+    disabled: !isMember,
+    isPrimary: true,
+  }
   return buildNodeMenu(world, node, HINTS, (crash) => [repair, crash])
 }

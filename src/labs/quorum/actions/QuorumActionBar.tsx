@@ -22,15 +22,16 @@ import {
   choiceField,
   textField,
 } from '../../../ui/controls/actionFields.ts'
+import { Button } from '../../../ui/controls/Button.tsx'
 import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
-import { displayedOperationsAt } from '../model/displayedOperations.ts'
-import { findClientsThatRun, getInitiallyDisplayedKey } from '../model/participants.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
-import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
+import { openQuorumSliders } from '../sliders/sliderRun.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
+import { suggestQuorumRequest } from './requestActions.ts'
 import { useIsDrawingPartition } from './useIsDrawingPartition.ts'
 
 const DEFAULT_LEVEL = 'default'
@@ -81,16 +82,11 @@ function partitionSideFields(frame: Frame, { nodes }: QuorumConfig): ActionFormF
 /** The actions that the user can perform at any step: write, read and partition. */
 export function QuorumActionBar() {
   const opened = useQuorumRun()
+  const { canBuild } = usePermissions()
   if (opened === undefined) return null
   const { frame, scenario } = opened
   const { config } = scenario
-  const shown = displayedOperationsAt(frame)
-  const key = shown.key ?? getInitiallyDisplayedKey(config, scenario.actions) ?? 'K14'
-  const clients = quorumClientsOf(frame, config.nodes)
-  const writers = findClientsThatRun('put', frame, scenario.actions)
-  const writer = shown.put?.client ?? clients[0] ?? 'writer'
-  // If every client is a writer, default to a new reader, which gets its own card below the replicas.
-  const reader = shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader'
+  const { key, writer, reader, value } = suggestQuorumRequest(frame, scenario)
   const replicas = createReplicaPlacement(config)(key)
   const sides = partitionSideFields(frame, config)
   const submit = (action: UnvalidatedAction): boolean => {
@@ -99,9 +95,16 @@ export function QuorumActionBar() {
     showErrorNotice(`Cannot run ${action.do}()`, formatErrorSentences(errors), { clearsOnStep: true })
     return false
   }
-  const puts = quorumOperationsOf(frame).filter(isQuorumPut).length
   return (
-    <ActionBar>
+    <ActionBar
+      primaryActions={
+        canBuild && (
+          <Button title="Set N, W and R, and click replicas to choose both quorums" onClick={openQuorumSliders}>
+            Choose the quorums
+          </Button>
+        )
+      }
+    >
       <ActionForm
         label="Write a value"
         submitLabel={() => 'Write'}
@@ -109,7 +112,7 @@ export function QuorumActionBar() {
           textField('client', 'Client', writer),
           ...sides,
           textField('key', 'Key', key),
-          textField('value', 'Value', `v${puts + 1}`),
+          textField('value', 'Value', value),
           ...createQuorumSizeFormFields('w', config),
         ]}
         onSubmit={({ w, ...values }) =>

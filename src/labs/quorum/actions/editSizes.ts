@@ -3,7 +3,7 @@ import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
 import { isAtEndOfRun } from '../../../store/player/runEnd.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { LAST_STEP_CURSOR } from '../../showOutcome.ts'
-import { isWorstCaseQuorumRun, rerunWorstCaseWithQuorumSizes } from '../sliders/sliderRun.ts'
+import { isQuorumSliderRun, rerunWorstCaseWithQuorumSizes } from '../sliders/sliderRun.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
@@ -23,7 +23,7 @@ export function editQuorumSizes(
   change: Pick<ReplicaCountAndQuorumSizes, 'n'> | Partial<Omit<ReplicaCountAndQuorumSizes, 'n'>>,
 ): void {
   const run = getRunBeingEdited() as QuorumRun | undefined
-  if (run !== undefined && isWorstCaseQuorumRun(run))
+  if (run !== undefined && isQuorumSliderRun(run))
     rerunWorstCaseWithQuorumSizes(change, isAtEndOfRun(run) ? LAST_STEP_CURSOR : undefined)
   else if ('n' in change) editQuorumScenario('N', (old) => withN(old, change.n))
   else rerunWithQuorumConfig(formatChangedQuorumParameters(change), change)

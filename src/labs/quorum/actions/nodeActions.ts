@@ -7,8 +7,8 @@ import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { asQuorumReplicaState, quorumOperationsOf } from '../model/typedFrame.ts'
 
-/** The maximum number of "Compare with" items in a replica's menu. */
-const MAX_PEERS = 4
+/** The maximum number of "Compare with" items in a replica's menu, which has five other items. */
+const MAX_PEERS = 3
 /** The clock skew that the menu applies to a client. */
 const SKEW_ms = 50
 

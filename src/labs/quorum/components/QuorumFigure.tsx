@@ -131,16 +131,16 @@ function QuorumOverlap({ path, isNew }: QuorumShapes['overlaps'][number]) {
   return <path ref={outline} d={path} {...paintLine('key', 2)} fill="var(--overlap-tint)" fillOpacity={0.7} />
 }
 
-/** Makes the whole read quorum draggable. On hover, arrows beside its label show that it can move. */
+/** Makes the whole read quorum draggable. Arrows beside its label show that it can move. */
 function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: QuorumRegionShape }) {
   const { x, y, width } = labelBounds
-  const top = y + labelBounds.height / 2 - 4
+  const top = y + labelBounds.height / 2 - 6
   return (
-    <g className={styles.handles} fill="transparent" data-grip="read">
+    <g className={styles.handles} fill="transparent" data-grip="read" data-control>
       <title>Drag the read quorum to other replicas</title>
       <path d={pathAt(1)} />
       <rect {...labelBounds} />
-      <path fill={TONES.message.line} d={`M${x - 9} ${top}l-6 4 6 4zM${x + width + 9} ${top}l6 4-6 4z`} />
+      <path fill={TONES.message.line} d={`M${x - 7} ${top}l-9 6 9 6zM${x + width + 7} ${top}l9 6-9 6z`} />
     </g>
   )
 }

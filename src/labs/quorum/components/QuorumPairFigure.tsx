@@ -2,6 +2,7 @@ import { useRef } from 'react'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useSlidingNumber } from '../../../ui/hooks/useSlidingNumber.ts'
 import { layOutQuorumPair, withSlidingOutlines } from '../layout/pairShapes.ts'
+import type { QuorumKind } from '../layout/stageLayout.ts'
 import { getIntactReplicasInOverlap, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 import type { QuorumPairNames } from '../sliders/worstCase.ts'
 import { QuorumFigure } from './QuorumFigure.tsx'
@@ -15,6 +16,8 @@ interface QuorumPairFigureProps {
   /** Whether the pair is the one that overlaps least. Its outlines slide when W or R changes. */
   isWorstCase?: boolean
   names?: QuorumPairNames | undefined
+  /** Makes the replicas buttons that join or leave this quorum. */
+  choice?: { readonly kind: QuorumKind; onToggle(replica: number): void } | undefined
   className?: string
 }
 
@@ -25,6 +28,7 @@ export function QuorumPairFigure({
   description,
   isWorstCase = false,
   names,
+  choice,
   className = '',
   ...attributes
 }: QuorumPairFigureProps) {
@@ -41,6 +45,21 @@ export function QuorumPairFigure({
           <QuorumFigure shapes={isWorstCase ? withSlidingOutlines(shapes, sizes) : shapes} />
         </svg>
       )}
+      {shapes &&
+        choice &&
+        shapes.replicas.map(({ name, at }, replica) => (
+          <button
+            key={name}
+            type="button"
+            className={styles.replica}
+            style={{ left: at.x, top: at.y, width: 2 * shapes.layout.radius + 12, aspectRatio: 1 }}
+            aria-label={`${name} in the ${choice.kind} quorum`}
+            aria-pressed={pair[choice.kind].includes(replica)}
+            data-kind={choice.kind}
+            data-control
+            onClick={() => choice.onToggle(replica)}
+          />
+        ))}
     </div>
   )
 }

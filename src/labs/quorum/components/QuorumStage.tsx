@@ -10,6 +10,7 @@ import { useSceneInput } from '../../../ui/stage/useSceneInput.ts'
 import { useStage } from '../../../ui/stage/useStage.ts'
 import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
 import { QuorumActionBar } from '../actions/QuorumActionBar.tsx'
+import { buildQuorumRequestItems } from '../actions/requestActions.ts'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { buildQuorumScene, type QuorumScene } from '../scene.ts'
 import { QUORUM_TOGGLES } from '../toggles.ts'
@@ -52,6 +53,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
       moment={moment}
       menuTitle={String}
       menuOf={(id) => [
+        ...buildQuorumRequestItems(id as QuorumNodeName, opened.frame, opened.scenario),
         ...buildQuorumNodeMenu(id as QuorumNodeName, opened.frame, config),
         ...(drag && id === shown.get?.client ? [MOVE_READ_QUORUM_MENU_ITEM] : []),
       ]}

@@ -27,6 +27,7 @@ const formatNames = (names: readonly QuorumNodeName[]) =>
 export const MOVE_READ_QUORUM_MENU_ITEM: MenuItem = {
   label: 'Move the read quorum',
   hint: 'Repeat the read on other replicas. You can also drag the blue area',
+  action: { do: 'get' },
   run: () => startDrag({ grip: 'read' }),
 }
 

@@ -17,7 +17,7 @@ import {
   replicationGuaranteeOf,
 } from '../model/guarantee.ts'
 import { listConditionsForFreshReads } from '../model/stalenessText.ts'
-import { isWorstCaseQuorumRun } from '../sliders/sliderRun.ts'
+import { isQuorumSliderRun } from '../sliders/sliderRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import styles from './QuorumSizesPane.module.css'
 import box from './Verdict.module.css'
@@ -61,7 +61,7 @@ export function QuorumSizesPane() {
       aria-label="Quorum sizes"
       data-key-object={scenario.goal === undefined || undefined}
     >
-      {canEdit && opened.cursor > 0 && isWorstCaseQuorumRun(opened) && (
+      {canEdit && opened.cursor > 0 && isQuorumSliderRun(opened) && (
         <Button weight="quiet" className={styles.back} onClick={() => jumpToStep(0)}>
           <ArrowLeft size={15} />
           Back to the overview

@@ -19,11 +19,12 @@ import {
   withQuorumParameters,
 } from '../pages/explore/exploreSettings.ts'
 import { quorumMetricById } from '../pages/explore/metrics.ts'
-import { quorumPairWithLeastOverlap } from '../pages/explore/quorumPair.ts'
+import { quorumPairWithLeastOverlap, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 import { QuorumMetricMap } from '../panes/QuorumMetricMap.tsx'
 import { QuorumOverlapRule } from './OverlapRule.tsx'
+import { QuorumChooser } from './QuorumChooser.tsx'
 import styles from './QuorumTradeoffView.module.css'
-import { describeLeastQuorumOverlapFigure, formatLeastQuorumOverlapHeadline } from './sliderText.ts'
+import { describeQuorumPairFigure, formatLeastQuorumOverlapHeadline } from './sliderText.ts'
 import { QuorumTradeoffQuestions } from './TradeoffQuestions.tsx'
 import type { QuorumPairNames } from './worstCase.ts'
 
@@ -59,6 +60,10 @@ interface QuorumTradeoffViewProps {
   showsTradeoffs?: boolean
   /** Whether the disclosure starts open. */
   opensDetails?: boolean
+  /** The quorums that the user has chosen in place of the worst case. */
+  chosen?: WriteAndReadQuorumPair | undefined
+  /** If set, the user can choose the quorums by clicking replicas. */
+  onChoose?: (pair: WriteAndReadQuorumPair) => void
   onChange(settings: QuorumCalculatorSettings): void
   /** Plays the drawn case in the simulator. */
   onWatch(): void
@@ -66,9 +71,32 @@ interface QuorumTradeoffViewProps {
 
 /** Sliders for N, W and R, the write and read quorums that overlap least, and the benefits and costs of these sizes. */
 export function QuorumTradeoffView(props: QuorumTradeoffViewProps) {
-  const { settings, maxN, topicLine, headline, names, showsTradeoffs = true, onChange, onWatch } = props
+  const {
+    settings,
+    maxN,
+    topicLine,
+    headline,
+    names,
+    showsTradeoffs = true,
+    chosen,
+    onChoose,
+    onChange,
+    onWatch,
+  } = props
   const { n } = settings
-  const { canExplore } = usePermissions()
+  const { canEdit, canExplore } = usePermissions()
+  const pair = chosen ?? quorumPairWithLeastOverlap(settings)
+  const isWorstCase = chosen === undefined
+  const figure = {
+    className: styles.figure,
+    'data-figure': '',
+    'data-arrangement': 'sliders',
+    description: describeQuorumPairFigure(n, pair, isWorstCase),
+    n,
+    pair,
+    names,
+    isWorstCase,
+  }
   const set = (change: Partial<QuorumCalculatorSettings>) => onChange(withQuorumParameters(settings, change))
   const canWatch = n <= QUORUM_LIMITS.replicas
   function watch({ currentTarget }: MouseEvent<HTMLElement>): void {
@@ -126,16 +154,11 @@ export function QuorumTradeoffView(props: QuorumTradeoffViewProps) {
       }
     >
       <QuorumOverlapRule system={settings} />
-      <QuorumPairFigure
-        className={styles.figure}
-        data-figure=""
-        data-arrangement="sliders"
-        n={n}
-        pair={quorumPairWithLeastOverlap(settings)}
-        description={describeLeastQuorumOverlapFigure(settings)}
-        names={names}
-        isWorstCase
-      />
+      {onChoose && canExplore ? (
+        <QuorumChooser {...figure} onChoose={canEdit && settings.lost === 0 ? onChoose : undefined} />
+      ) : (
+        <QuorumPairFigure {...figure} />
+      )}
     </LabPageFrame>
   )
 }

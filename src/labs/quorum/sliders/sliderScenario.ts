@@ -3,20 +3,26 @@ import { formatErrorLines } from '../../../engine/scenario/createExpectedGotErro
 import { validateScenario } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../../engine/scenario/scenario.ts'
+import { withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
-import type { QuorumAction } from '../../../protocols/quorum/config.ts'
+import type { QuorumAction, QuorumScenario } from '../../../protocols/quorum/config.ts'
 import { quorumScenarioFormat } from '../../../protocols/quorum/format.ts'
-import { formatReplicaNamesByIndex, replicaIndexToName } from '../pages/explore/quorumPair.ts'
+import {
+  formatReplicaNamesByIndex,
+  replicaIndexToName,
+  type WriteAndReadQuorumPair,
+} from '../pages/explore/quorumPair.ts'
 import {
   findLeastOverlappingQuorums,
   QUORUM_SLIDER_DEMO_KEY,
   QUORUM_SLIDER_DEMO_NEW_VALUE,
   QUORUM_SLIDER_DEMO_OLD_VALUE,
+  withOverlapAndResult,
 } from './worstCase.ts'
 
 /**
- * The built-in scenario that opens on the sliders. Its file equals `buildLeastQuorumOverlapScenario` for N = 3, W = 2 and R = 2.
+ * The built-in scenario that opens on the sliders. Its file equals `buildQuorumSliderScenario` for N = 3, W = 2 and R = 2.
  */
 export const QUORUM_SLIDER_SCENARIO_NAME = 'quorum-sliders'
 
@@ -24,51 +30,71 @@ export const QUORUM_SLIDER_SCENARIO_NAME = 'quorum-sliders'
 export const lastStepOfInitialWrite = (n: number): number => 2 * n + 1
 
 /**
- * Builds the worst case: every replica has the old value, the new value reaches only the write quorum, and the read
- * quorum overlaps the write quorum as little as possible.
+ * Builds the run of the sliders: every replica has the old value, the new value reaches only the write quorum, and the
+ * reader asks the read quorum. By default, the quorums overlap as little as possible.
  */
-export function buildLeastQuorumOverlapScenario(sizes: ReplicaCountAndQuorumSizes): Scenario {
+export function buildQuorumSliderScenario(
+  sizes: ReplicaCountAndQuorumSizes,
+  pair: WriteAndReadQuorumPair = findLeastOverlappingQuorums(sizes),
+): Scenario {
   const { n, w, r } = sizes
   const nodes = range(n).map(replicaIndexToName)
   const document = {
     schema: SCENARIO_SCHEMA_VERSION,
     lab: 'quorum',
-    title: 'Quorum overlap',
-    summary: 'Choose N, W and R with the sliders, and see whether a read can miss the latest write.',
+    title: 'Choose the quorums',
+    summary: 'Set N, W and R, and click replicas to choose the quorums. Can a read miss the latest write?',
     network: { latency_ms: 10 },
     config: { nodes, n, w, r, placement: { [QUORUM_SLIDER_DEMO_KEY]: nodes } },
-    actions: actionsFor(sizes),
-    beats: keyStepsFor(sizes),
+    actions: actionsFor(n, pair),
+    beats: keyStepsFor(sizes, pair),
   }
   const checked = validateScenario(document, { quorum: quorumScenarioFormat })
   if (!checked.ok) throw new RangeError(formatErrorLines(checked.errors).join('\n'))
   return checked.scenario
 }
 
-function actionsFor(sizes: ReplicaCountAndQuorumSizes): QuorumAction[] {
-  const { n, w } = sizes
+/**
+ * The id of the message that takes the new value to a replica. Messages and timers share one sequence of ids, and the
+ * first put uses 2N + 1 of them: N writes, one timer and N acknowledgments.
+ */
+const idOfNewWrite = (n: number, replica: number): number => 2 * n + 2 + replica
+
+/** Returns the quorums that the actions of a slider scenario choose. */
+export function findChosenQuorums({ config: { n }, actions }: QuorumScenario): WriteAndReadQuorumPair {
+  const dropped = actions.flatMap((action) => (action.do === 'drop' ? action.message : []))
+  const asked = actions.flatMap((action) => (action.do === 'get' && action.from) || [])
+  return {
+    write: range(n).filter((replica) => !dropped.includes(idOfNewWrite(n, replica))),
+    read: range(n).filter((replica) => asked.includes(replicaIndexToName(replica))),
+    lost: [],
+  }
+}
+
+function actionsFor(n: number, { write, read }: WriteAndReadQuorumPair): QuorumAction[] {
   const writeStep = lastStepOfInitialWrite(n) + 1
-  // The id of the second put's first message. Messages and timers share one sequence of ids, and the first put uses 2N
-  // + 1 of them: N writes, one timer and N acknowledgments.
-  const firstWriteId = 2 * n + 2
   return [
     { do: 'put', client: 'writer', key: QUORUM_SLIDER_DEMO_KEY, value: QUORUM_SLIDER_DEMO_OLD_VALUE },
     { do: 'put', client: 'writer', key: QUORUM_SLIDER_DEMO_KEY, value: QUORUM_SLIDER_DEMO_NEW_VALUE },
-    ...range(w, n).map(
-      (replica): QuorumAction => ({ do: 'drop', message: firstWriteId + replica, at_step: writeStep }),
+    ...withoutItems(range(n), write).map(
+      (replica): QuorumAction => ({ do: 'drop', message: idOfNewWrite(n, replica), at_step: writeStep }),
     ),
     {
       do: 'get',
       client: 'reader',
       key: QUORUM_SLIDER_DEMO_KEY,
-      from: findLeastOverlappingQuorums(sizes).read.map(replicaIndexToName),
+      from: read.map(replicaIndexToName),
     },
   ]
 }
 
-function keyStepsFor(sizes: ReplicaCountAndQuorumSizes): ScenarioKeyStep[] {
+function keyStepsFor(sizes: ReplicaCountAndQuorumSizes, pair: WriteAndReadQuorumPair): ScenarioKeyStep[] {
   const { n, w, r } = sizes
-  const { write, read, overlap, isStale, result } = findLeastOverlappingQuorums(sizes)
+  const { write, read, overlap, isStale, result } = withOverlapAndResult(pair)
+  const worstCase =
+    overlap.length > Math.max(0, w + r - n)
+      ? ''
+      : ` This is the worst case: no choice has fewer replicas with ${QUORUM_SLIDER_DEMO_NEW_VALUE}.`
   const stores = (index: number, equals: string) => ({
     path: `replicas.${QUORUM_SLIDER_DEMO_KEY}.${replicaIndexToName(index)}.value`,
     equals,
@@ -103,7 +129,7 @@ function keyStepsFor(sizes: ReplicaCountAndQuorumSizes): ScenarioKeyStep[] {
     {
       at: 'get @reader',
       label: 'Read begins',
-      claim: `The reader asks the *read quorum* (${formatReplicaNamesByIndex(read)}). This is the worst case: no choice has fewer replicas with ${QUORUM_SLIDER_DEMO_NEW_VALUE}.`,
+      claim: `The reader asks the *read quorum* (${formatReplicaNamesByIndex(read)}).${worstCase}`,
       check: [{ path: 'operations.2.status', equals: 'pending' }],
       question: 'Which value will the read return?',
     },

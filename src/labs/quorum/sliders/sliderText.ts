@@ -2,15 +2,25 @@ import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount, formatWithSeparators } from '../../../engine/text/plural.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
+import type { QuorumGetResult } from '../../../protocols/quorum/messages.ts'
 import { FRESH_READ_ASSUMPTIONS } from '../model/stalenessText.ts'
+import { quorumOperationsOf } from '../model/typedFrame.ts'
 import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 import {
   describeQuorumPair,
   formatReplicaNamesByIndex,
-  quorumPairWithLeastOverlap,
+  replicasInBothQuorums,
+  type WriteAndReadQuorumPair,
 } from '../pages/explore/quorumPair.ts'
+import type { QuorumRun } from '../typedRun.ts'
+import { findChosenQuorums } from './sliderScenario.ts'
 import type { QuorumTradeoffs } from './tradeoffs.ts'
-import { findLeastOverlappingQuorums, findSizesWithOppositeOverlapResult } from './worstCase.ts'
+import {
+  findLeastOverlappingQuorums,
+  findSizesWithOppositeOverlapResult,
+  QUORUM_SLIDER_DEMO_NEW_VALUE,
+  SLIDER_DEMO_NAMES,
+} from './worstCase.ts'
 
 export function formatLeastQuorumOverlapHeadline(sizes: QuorumSizesAndLostDisks): Sentence {
   const { n, w, r, lost } = sizes
@@ -28,6 +38,31 @@ export function formatLeastQuorumOverlapHeadline(sizes: QuorumSizesAndLostDisks)
   return say`${changedValueInSentence('A read cannot be stale')} ${FRESH_READ_ASSUMPTIONS}. Even in the worst case, the quorums overlap in ${shared}.`
 }
 
+/**
+ * Tells the result of the read with the quorums that the user chose, and whether another choice avoids the overlap.
+ * Returns undefined until the read has been simulated.
+ */
+export function formatChosenQuorumsHeadline(
+  { scenario, recording }: Pick<QuorumRun, 'scenario' | 'recording'>,
+  { newValue, oldValue } = SLIDER_DEMO_NAMES,
+): Sentence | undefined {
+  const get = quorumOperationsOf(recording.frame(recording.length)).find(({ description }) => description.do === 'get')
+  const result = get?.result as QuorumGetResult | undefined
+  if (result === undefined) return undefined
+  const { n, w, r } = scenario.config
+  const both = replicasInBothQuorums(findChosenQuorums(scenario))
+  if (result.copy?.value !== QUORUM_SLIDER_DEMO_NEW_VALUE)
+    return say`${wrongValueInSentence(`The read returns the old value ${oldValue}`)}, because the quorums do not overlap. This is possible because W + R = ${w + r} is not greater than N = ${n}.`
+  const shared = both.length > MAX_NAMED_REPLICAS ? `${both.length} replicas` : formatReplicaNamesByIndex(both)
+  const fresh = say`${changedValueInSentence(`The read returns ${newValue}`)}, because the quorums overlap in ${shared}.`
+  if (w + r <= n) return say`${fresh} Another choice avoids the overlap, because W + R ≤ N.`
+  if (w === n) return say`${fresh} No choice avoids an overlap: every replica has ${newValue}.`
+  return say`${fresh} No choice avoids an overlap: only ${formatCount(n - w, 'replica')} ${n - w === 1 ? 'lacks' : 'lack'} ${newValue}, but R = ${r}.`
+}
+
+/** More replicas than this are counted instead of named. */
+const MAX_NAMED_REPLICAS = 2
+
 /** Lists the sizes in `to` that differ from those in `from`, such as "W = 2 and R = 1". */
 const formatChangedQuorumSizes = (from: ReplicaCountAndQuorumSizes, to: ReplicaCountAndQuorumSizes): string =>
   (['n', 'w', 'r'] as const)
@@ -42,10 +77,10 @@ const formatChangedQuorumSizes = (from: ReplicaCountAndQuorumSizes, to: ReplicaC
 export function describeSizesWithOppositeOverlapResult(sizes: ReplicaCountAndQuorumSizes): string {
   const opposite = findSizesWithOppositeOverlapResult(sizes)
   const changes = formatChangedQuorumSizes(sizes, opposite)
-  const { isStale, overlap } = findLeastOverlappingQuorums(opposite)
+  const { isStale } = findLeastOverlappingQuorums(opposite)
   return isStale
     ? `A change to ${changes} would let the read miss the write.`
-    : `A change to ${changes} would make the quorums overlap at replica ${formatReplicaNamesByIndex(overlap)}.`
+    : `A change to ${changes} would guarantee an overlap.`
 }
 
 /** A larger number of read quorums would not fit on one line. */
@@ -65,7 +100,6 @@ export function describeWritesDuringPartition(n: number, canBothSidesWrite: bool
 }
 
 /** Describes the figure for screen readers. */
-export function describeLeastQuorumOverlapFigure(system: QuorumSizesAndLostDisks): string {
-  const pair = quorumPairWithLeastOverlap(system)
-  return `${formatCount(system.n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(pair.write)}. The worst-case read quorum is ${formatReplicaNamesByIndex(pair.read)}. ${describeQuorumPair(pair)}`
+export function describeQuorumPairFigure(n: number, pair: WriteAndReadQuorumPair, isWorstCase: boolean): string {
+  return `${formatCount(n, 'replica')}. The write quorum is ${formatReplicaNamesByIndex(pair.write)}. The ${isWorstCase ? 'worst-case ' : ''}read quorum is ${formatReplicaNamesByIndex(pair.read)}. ${describeQuorumPair(pair)}`
 }

@@ -1,5 +1,9 @@
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
-import { quorumPairWithLeastOverlap, replicasInBothQuorums } from '../pages/explore/quorumPair.ts'
+import {
+  quorumPairWithLeastOverlap,
+  replicasInBothQuorums,
+  type WriteAndReadQuorumPair,
+} from '../pages/explore/quorumPair.ts'
 
 export const QUORUM_SLIDER_DEMO_KEY = 'k14'
 export const QUORUM_SLIDER_DEMO_OLD_VALUE = 'v1'
@@ -25,8 +29,11 @@ export const SHOPPING_CART_NAMES: QuorumPairNames = {
 }
 
 /** Returns the write quorum and the read quorum that share the fewest replicas. Replicas are indices from 0. */
-export function findLeastOverlappingQuorums(sizes: ReplicaCountAndQuorumSizes) {
-  const pair = quorumPairWithLeastOverlap({ ...sizes, lost: 0 })
+export const findLeastOverlappingQuorums = (sizes: ReplicaCountAndQuorumSizes) =>
+  withOverlapAndResult(quorumPairWithLeastOverlap({ ...sizes, lost: 0 }))
+
+/** Adds the overlap of two quorums, and the result that the read must have if no disk is lost. */
+export function withOverlapAndResult(pair: WriteAndReadQuorumPair) {
   const overlap = replicasInBothQuorums(pair)
   const isStale = overlap.length === 0
   return {

@@ -4,6 +4,7 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
@@ -34,7 +35,9 @@ export function RaftActionBar({ model }: { model: RaftViewModel }) {
         fields={[...requestFields, textField('value', 'Value', suggestValueToWrite(model))]}
         onSubmit={{ do: 'put' }}
       />
-      <ActionForm label="Crash a server" fields={serverFields(leader.name)} onSubmit={{ do: 'crash' }} />
+      <FaultActions>
+        <ActionForm label="Crash a server" fields={serverFields(leader.name)} onSubmit={{ do: 'crash' }} />
+      </FaultActions>
       <NetworkPartitionForm
         world={frame}
         prompt="Nodes on one side of the partition"

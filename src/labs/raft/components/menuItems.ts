@@ -5,7 +5,7 @@ import { hasLiveRaftNodeWithFrozenTimers } from '../../../protocols/raft/cluster
 import type { RaftNodeState } from '../../../protocols/raft/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
-import { type ActionMenuItem, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
+import { type ActionMenuItem, asPrimaryItem, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import type { RaftViewModel } from '../model/raftViewModel.ts'
 
 /** Returns a value for the next write that differs from the values suggested for earlier writes. */
@@ -22,6 +22,7 @@ function getRaftRecoverMenuItem(node: Address, { frame }: RaftViewModel): Action
     return {
       label: 'Restart',
       hint: 'Crash the node and recover it immediately',
+      action: { do: 'recover', node },
       // These are two separate calls. If both actions were performed in one call, the recovery would wait until the
       // other nodes had reacted to the crash.
       run: () => performAction({ do: 'crash', node }) && performAction({ do: 'recover', node }),
@@ -46,13 +47,12 @@ export function getRaftNodeMenuItems(node: Address, model: RaftViewModel): MenuI
   const value = suggestValueToWrite(model)
   const put = createActionMenuItem('Put', `Write x = ${value}`, { do: 'put', key: 'x', value, ...sender })
   const get = createActionMenuItem('Get', 'Read the value of x', { do: 'get', key: 'x', ...sender })
-  if (s.role === 'client') return [put, get, crash]
+  if (s.role === 'client') return [put, get, crash].map(asPrimaryItem)
+  const timeOut = createActionMenuItem('Time out', 'Start an election now', { do: 'timeout', node })
   const isLeader = s.role === 'leader'
   const followers = isLeader && s.isHeld ? withoutItem(model.config.servers, node) : []
   return [
-    ...(isLeader
-      ? [put, crash]
-      : [createActionMenuItem('Time out', 'Start an election now', { do: 'timeout', node }), crash, put]),
+    ...(isLeader ? [put, crash].map(asPrimaryItem) : [asPrimaryItem(timeOut), asPrimaryItem(crash), put]),
     get,
     ...followers.map((to) => createActionMenuItem(`Replicate to ${to}`, '', { do: 'replicate', node, to })),
     getRaftPauseMenuItem(node),
@@ -78,7 +78,7 @@ export function getRaftTimerMenuItems({ frame, config }: RaftViewModel): MenuIte
   return [
     createActionMenuItem(
       'Freeze timers',
-      'Stop all heartbeats and timeouts. Then use each server’s menu to start elections and send entries.',
+      'Stop all heartbeats and timeouts. Then click a server to start elections and send entries.',
       { do: 'hold' },
       steps,
     ),

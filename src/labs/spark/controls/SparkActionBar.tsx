@@ -9,6 +9,7 @@ import { useChosenNode } from '../../../store/view.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
 import { withChangedSparkConfig } from '../editor/editedSparkScenario.ts'
@@ -64,10 +65,10 @@ export function SparkActionBar() {
   const { status } = sparkDriverOf(frame)
   return (
     <ActionBar primaryActions={isEditable && <ProgramEditorButton label="Edit the program" />}>
-      {renderExecutorForm('Crash', 'crash', 'up')}
+      <FaultActions>{renderExecutorForm('Crash', 'crash', 'up')}</FaultActions>
       {cacheSwitch && <Button onClick={() => cacheSwitch.run()}>{cacheSwitch.label}</Button>}
       <MoreActionsMenu>
-        {renderExecutorForm('Recover an executor', 'recover', 'crashed')}
+        <FaultActions>{renderExecutorForm('Recover an executor', 'recover', 'crashed')}</FaultActions>
         <NetworkPartitionForm
           world={frame}
           prompt="Nodes on one side of the network partition"

@@ -4,6 +4,7 @@ import { performAction } from '../../../store/session/performAction.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, textField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import type { CombinedSystemsViewModel } from '../model/stackViewModel.ts'
@@ -26,10 +27,10 @@ export function StackActionBar({ model }: { model: CombinedSystemsViewModel }) {
   const [word = ''] = wordCountsWrittenToStore(frame).keys()
   return (
     <ActionBar>
-      {machineAction('Crash a machine', 'crash')}
+      <FaultActions>{machineAction('Crash a machine', 'crash')}</FaultActions>
       <MoreActionsMenu>
         <ActionForm label="Read a word count" fields={[textField('key', 'Word', word)]} onSubmit={{ do: 'get' }} />
-        {machineAction('Recover a machine', 'recover')}
+        <FaultActions>{machineAction('Recover a machine', 'recover')}</FaultActions>
         <Button disabled={!canSubmitJob(model)} onClick={() => performAction({ do: 'submit' })}>
           Submit the job
         </Button>

@@ -2,6 +2,7 @@ import { WEB_TIERS_USERS, type WebTiersConfig } from '../../../protocols/tiers/c
 import { getAllCacheReplicas } from '../../../protocols/tiers/names.ts'
 import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
+import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
 import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 
@@ -15,11 +16,15 @@ export function WebTiersActionBar({ config }: { config: WebTiersConfig }) {
   return (
     <ActionBar>
       <ActionForm label="Request a page" fields={requestFields} onSubmit={{ do: 'request' }} />
-      <ActionForm label="Slow down a replica" fields={replicaFields} onSubmit={{ do: 'stall' }} />
+      <FaultActions>
+        <ActionForm label="Slow down a replica" fields={replicaFields} onSubmit={{ do: 'stall' }} />
+      </FaultActions>
       <MoreActionsMenu>
         <ActionForm label="Update a page" fields={requestFields} onSubmit={{ do: 'update' }} />
-        <ActionForm label="Clear a cache" fields={replicaFields} onSubmit={{ do: 'clear' }} />
-        <ActionForm label="Crash a replica" fields={replicaFields} onSubmit={{ do: 'crash' }} />
+        <FaultActions>
+          <ActionForm label="Clear a cache" fields={replicaFields} onSubmit={{ do: 'clear' }} />
+          <ActionForm label="Crash a replica" fields={replicaFields} onSubmit={{ do: 'crash' }} />
+        </FaultActions>
       </MoreActionsMenu>
     </ActionBar>
   )

@@ -22,6 +22,7 @@ import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
 import { type FinishedChordRun, surveyChordRun } from './chordRun.ts'
 import { chooseJoinKeySteps } from './joinKeySteps.ts'
 import { measureChordJoins } from './joinValues.ts'
+import { assignLastActionToRing, isRingBuiltByUser, measureLastChordAction } from './lastAction.ts'
 import { measureChordFingers, measureChordSuccessRate, measureSecondChordAnswers } from './lookupValues.ts'
 import { measureChordRing, measureOutdatedChordPointers } from './ringValues.ts'
 import { measureMachineLoad, measureMisplacedChordKeys, measureMovedChordKeys } from './storageValues.ts'
@@ -105,7 +106,8 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
     ...measureDhtKeyDamage(run),
     measureMisplacedChordKeys(survey),
   ])
-  return [
+  const values: DhtValue[] = [
+    ...measureLastChordAction(survey, ring),
     ...measureMachineLoad(run),
     ...measureSecondChordAnswers(run),
     ...results,
@@ -124,6 +126,7 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
         : undefined,
     })),
   ]
+  return assignLastActionToRing(run, values)
 }
 
 function relabelKeptSuccessor({ recording }: FinishedChordRun, keyStep: StoryStep): StoryStep {
@@ -148,12 +151,14 @@ function explainDeadSuccessor({ recording }: FinishedChordRun, keyStep: StorySte
 
 function chooseChordKeySteps(run: FinishedChordRun): StoryStep[] {
   const stages = chooseJoinKeySteps(run)
-  const labels = stages.length === 0 ? KEY_STEP_LABELS : LABELS_BESIDE_JOIN_STAGES
+  const since = isRingBuiltByUser(run) ? run.changes.at(-1)?.step.index : undefined
+  const labels = stages.some(({ step }) => step >= (since ?? 0)) ? LABELS_BESIDE_JOIN_STAGES : KEY_STEP_LABELS
   const others = chooseDhtKeySteps(
     run,
     rulesOf(run),
     'Each key belongs to the first node at or after it on the ring',
     labels,
+    since,
   )
   return [...stages, ...others.map((keyStep) => explainDeadSuccessor(run, relabelKeptSuccessor(run, keyStep)))]
 }

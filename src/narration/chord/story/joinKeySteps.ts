@@ -18,7 +18,8 @@ export function chooseJoinKeySteps(run: FinishedChordRun): StoryStep[] {
   return listMembershipChanges(run)
     .filter((step) => {
       const action = run.scenario.actions[step.action ?? -1]
-      return verbOfDhtStep(step) === 'join' && action?.do === 'join' && action.stabilize
+      const stabilizes = action?.do === 'join' && (action.stabilize || run.scenario.config.autoRepair)
+      return verbOfDhtStep(step) === 'join' && stabilizes
     })
     .slice(-MAX_JOINS)
     .flatMap((join) => describeStages(run.recording.steps.slice(join.index), join.node as DhtId))

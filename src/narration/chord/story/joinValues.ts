@@ -9,6 +9,7 @@ import { say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { textReading } from '../../story/outcome.ts'
 import type { ChordRunSurvey } from './chordRun.ts'
+import { isRingBuiltByUser } from './lastAction.ts'
 import { findChordHandover } from './storageValues.ts'
 import { explainMissingChordNotify, explainSkippedChordNode } from './wrongPointers.ts'
 
@@ -74,10 +75,16 @@ function explainCompletedJoin(survey: ChordRunSurvey, join: Step): ValueExplanat
   const handover = findChordHandover(survey, join)
   const keys = handover && formatDhtKeyList(handover.keys).toLowerCase()
   const neighbors = distinctItems([predecessor, successor] as DhtId[])
+  const outcome = `Node ${id} has joined${handover ? `, and ${keys} moved from node ${handover.from} to node ${id}` : ''}`
+  const link = say`linked ${node(id)} to ${nodes(neighbors)}`
   return {
     kind: 'nodeJoined',
-    outcome: `Node ${id} has joined${handover ? `, and ${keys} moved from node ${handover.from} to node ${id}` : ''}`,
-    mechanism: say`stabilization linked ${node(id)} to ${nodes(neighbors)}`,
-    show: { fingers: false },
+    outcome,
+    // The user has added the node, so a "because" would give the wrong reason for its join.
+    ...(isRingBuiltByUser(survey.run)
+      ? { written: say`${outcome}. Stabilization has ${link}.` }
+      : { mechanism: say`stabilization ${link}` }),
+    // After an automatic repair, the new node has a finger table that is worth showing.
+    ...(!survey.run.scenario.config.autoRepair && { show: { fingers: false } }),
   }
 }

@@ -26,7 +26,11 @@ import type { ChordRunSurvey, FinishedChordRun } from './chordRun.ts'
 export function measureChordFingers({ run, rules }: ChordRunSurvey): DhtValue[] {
   const { bits } = run.scenario.config
   return listLatestDhtCommands(run, 'fixFingers')
-    .filter(({ action, node: id }) => run.scenario.actions[action ?? -1]?.node === id && isNodeUp(run.end, id as DhtId))
+    .filter(({ action: index, node: id }) => {
+      // An automatic repair belongs to the join or the recovery before it.
+      const action = run.scenario.actions[index ?? -1]
+      return action?.do === 'fixFingers' && action.node === id && isNodeUp(run.end, id as DhtId)
+    })
     .map((start) => {
       const id = start.node as DhtId
       const count = run.end.state(id)?.fingers.length ?? 0

@@ -19,6 +19,8 @@ import {
   findLastChordSuccessorChange,
 } from './wrongPointers.ts'
 
+const NO_RING = { kind: 'noRing', outcome: 'There is no ring' }
+
 const formatNodes = (ids: readonly DhtId[]) => sentenceToText(nodes(ids))
 const isHitByCause = (causes: DhtCauses, id: unknown) => causes.some(({ change }) => change.step?.node === id)
 
@@ -33,8 +35,7 @@ export function measureChordRing(survey: ChordRunSurvey): DhtValue {
     // The finger table would take the place of the pointers.
     explain: (causes) => ({ ...explain(causes), show: { fingers: false } }),
   })
-  if (members.length === 0)
-    return describe('None', run.end.addresses.length > 0, () => ({ kind: 'noRing', outcome: 'There is no ring' }))
+  if (members.length === 0) return describe('None', run.end.addresses.length > 0, () => NO_RING)
 
   if (gaps.length > 0) {
     const endOf = (id: DhtId) => {
@@ -155,6 +156,7 @@ export function measureOutdatedChordPointers(survey: ChordRunSurvey): DhtValue {
     request: run.changes.findLast(({ action }) => action.do === 'join' || action.do === 'leave')?.step.action,
     explain(causes) {
       const show = { fingers: false, ...(run.scenario.config.successors > 1 && { lists: true }) }
+      if (survey.members.length === 0) return { ...NO_RING, show }
       if (outdated.length === 0)
         return { kind: 'pointersCorrect', outcome: 'All successors and predecessors are correct', show }
       const outcome = `Pointers are outdated at ${formatCount(outdated.length, 'node')}${formatInsteadOf(causes)}`

@@ -21,15 +21,16 @@ export const DHT_HOP_LABEL = 'Next hop'
  *
  * @param ownership says which node a key belongs to.
  * @param labels the label for each kind of fact that is worth a key step, most important first.
+ * @param since the step of the change that the key steps should explain.
  */
 export function chooseDhtKeySteps(
   run: FinishedDhtRun,
   rules: DhtStoryRules,
   ownership: string,
   labels: Readonly<Record<string, string>>,
+  since = stepOfFirstChange(run),
 ): StoryStep[] {
   const { recording } = run
-  const since = stepOfFirstChange(run)
   const count = formatCountWithSeparators(recording.addressesAt(0).length, 'node')
   const keySteps: StoryStep[] = [createStartStep(say`The run starts with ${count}. ${ownership}.`)]
   for (const step of listMembershipChanges(run).slice(-2)) keySteps.push(...describeMembershipChange(run, step))

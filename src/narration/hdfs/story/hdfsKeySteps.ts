@@ -73,6 +73,12 @@ export function chooseHdfsKeySteps(run: FinishedHdfsRun): StoryStep[] {
       : [],
     failure ? at(failure.lastStep, 'Request fails', describeHdfsRequest(run, failure)) : [],
     atFact(
+      'datanodeRegistered',
+      'New datanode',
+      ({ datanode, rack }) =>
+        say`Datanode ${nodeInSentence(datanode)} ${changedValueInSentence('joins with an empty disk')} in ${rack}. It can receive new replicas, but only the balancer moves blocks to even out the disks.`,
+    ),
+    atFact(
       'datanodesMarkedDead',
       'Marked dead',
       ({ datanodes }) =>

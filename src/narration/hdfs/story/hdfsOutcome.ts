@@ -1,8 +1,10 @@
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { isBuiltByUser } from '../../story/finishedRun.ts'
 import { countReading } from '../../story/outcome.ts'
 import { listHdfsFileRequests } from './fileRequests.ts'
 import { type FinishedHdfsRun, type HdfsValue, listBlocksByLiveReplicas } from './hdfsRun.ts'
+import { measureLastClusterChange } from './lastChange.ts'
 import { measureHdfsBalancer, measureHdfsRepair, measureMovesByTarget } from './maintenanceOutcomes.ts'
 import { measureDuplicateRecords, measureHdfsRequests } from './requestOutcomes.ts'
 import {
@@ -18,6 +20,13 @@ import {
 const MAX_LISTED_BLOCKS_PER_FILE = 16
 
 const rank = ({ isBad, isNotable }: HdfsValue): number => (isBad ? 0 : isNotable ? 1 : 2)
+
+/** In the user's own system, the sentence states the result of the last action. Earlier results stay in the table. */
+function withOnlyLastActionTold(run: FinishedHdfsRun, values: HdfsValue[]): HdfsValue[] {
+  const last = run.changes.at(-1)?.step.action
+  if (!isBuiltByUser(run) || !values.some(({ request }) => request === last)) return values
+  return values.map(({ explain, ...value }) => (explain && value.request === last ? { ...value, explain } : value))
+}
 
 export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly HdfsValue[]): HdfsValue[] {
   const requests = listHdfsFileRequests(run)
@@ -61,7 +70,11 @@ export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly Hd
     ...ofRequests.filter(isDeletion),
     measureRackTolerance(run, blocks),
     ...measureMovesByTarget(run, balancer[0]?.request),
+    ...measureLastClusterChange(run),
     ...replicas,
   ]
-  return values.sort((a, b) => rank(a) - rank(b))
+  return withOnlyLastActionTold(
+    run,
+    values.sort((a, b) => rank(a) - rank(b)),
+  )
 }

@@ -19,14 +19,14 @@ import {
   listHdfsMessages,
 } from './hdfsRun.ts'
 
-/** Returns the replicas that re-replication has delivered. The balancer's moves are not among them. */
-const listRepairCopies = ({ recording }: FinishedHdfsRun) =>
+/** Returns the replicas that re-replication has delivered after the step `since`. The balancer's moves are not among them. */
+export const listRepairCopies = ({ recording }: FinishedHdfsRun, since = 0) =>
   listHdfsMessages(recording.messages, 'replica').filter(
     ({ message, lost, endStep, copyOf }) =>
-      !message.moves && !lost && endStep <= recording.length && copyOf === undefined,
+      !message.moves && !lost && endStep > since && endStep <= recording.length && copyOf === undefined,
   )
 
-function listMarkedDatanodes(
+export function listMarkedDatanodes(
   { recording }: FinishedHdfsRun,
   kind: 'markDead' | 'markAlive',
   from: number,
@@ -37,16 +37,20 @@ function listMarkedDatanodes(
 }
 
 /** Says how missing replicas came back: with their datanode if its return is a cause, and otherwise as new copies. */
-export function describeHdfsRepair(run: FinishedHdfsRun, causes: readonly HdfsCause[]): Sentence | undefined {
+export function describeHdfsRepair(
+  run: FinishedHdfsRun,
+  causes: readonly HdfsCause[],
+  since = 0,
+): Sentence | undefined {
   const returned = causes.find(({ change }) => isRecovery(change))?.change.step
   if (returned) {
     const alive = listMarkedDatanodes(run, 'markAlive', returned.index, Infinity)
     return alive.length > 0 ? say`the namenode got block reports from ${datanodesInSentence(alive)} again` : undefined
   }
-  const copies = listRepairCopies(run)
+  const copies = listRepairCopies(run, since)
   const last = copies.at(-1)
   if (last === undefined) return undefined
-  const dead = listMarkedDatanodes(run, 'markDead', 0, last.sentStep)
+  const dead = listMarkedDatanodes(run, 'markDead', since, last.sentStep)
   const blocks = distinctItems(copies.map(({ message }) => message.block))
   const order =
     copies.length > 1

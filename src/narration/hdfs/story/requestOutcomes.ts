@@ -64,9 +64,12 @@ function explainSuccess(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
     return say`the namenode removes only the name, and leaves the blocks to garbage collection`
   if (command.do === 'write') {
     const blocks = listHdfsMessages(received, 'complete').at(-1)?.message.blocks ?? []
-    const holders = distinctItems(blocks.flatMap(({ replicas }) => replicas)).sort()
-    if (holders.length === 0) return say`an empty file needs only a name at the namenode`
-    return say`${datanodesInSentence(holders)} acknowledged its ${formatFileSize(bytes)}, in ${formatCount(blocks.length, 'block')} of at most ${formatFileSize(run.scenario.config.block_bytes)}`
+    if (blocks.length === 0) return say`an empty file needs only a name at the namenode`
+    const counts = distinctItems(blocks.map(({ replicas }) => replicas.length))
+    const holders = `${counts.length > 1 ? 'at least ' : ''}${formatCount(Math.min(...counts), 'datanode')}`
+    return blocks.length > 1
+      ? say`HDFS split its ${formatFileSize(bytes)} into ${blocks.length} blocks, and ${holders} acknowledged each block`
+      : say`${holders} acknowledged its only block (${formatFileSize(bytes)})`
   }
   if (command.do === 'append')
     return say`the primary ${nodeInSentence(listHdfsMessages(received, 'appended').at(-1)?.from ?? '')} chose offset ${offset}, and every replica wrote the record there`

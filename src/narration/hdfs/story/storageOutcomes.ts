@@ -8,6 +8,7 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
 import { countReading, formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
 import {
   type BlockWithLiveReplicas,
@@ -46,6 +47,17 @@ export function measureNamenodeAccess({ end }: FinishedHdfsRun): HdfsValue {
   }
 }
 
+export function explainUnavailableBlocks(blocks: Blocks): ValueExplanation | undefined {
+  const lost = blocks.filter(({ live }) => live.length === 0)
+  return (
+    lost[0] && {
+      kind: 'blockUnavailable',
+      outcome: `${nameBlocks(lost, 'is', 'are')} unavailable`,
+      mechanism: say`${describeReplicaLocations(lost[0])}, so the namenode has no live replica to copy`,
+    }
+  )
+}
+
 export function measureUnavailableBlocks(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
   const lost = blocks.filter(({ live }) => live.length === 0)
   return {
@@ -54,17 +66,11 @@ export function measureUnavailableBlocks(run: FinishedHdfsRun, blocks: Blocks): 
     reading: countReading(lost.length),
     isBad: lost.length > 0,
     explain: (causes) =>
-      lost[0]
-        ? {
-            kind: 'blockUnavailable',
-            outcome: `${nameBlocks(lost, 'is', 'are')} unavailable`,
-            mechanism: say`${describeReplicaLocations(lost[0])}, so the namenode has no live replica to copy`,
-          }
-        : {
-            kind: 'blocksAvailable',
-            outcome: 'Every block is available',
-            mechanism: describeHdfsRepair(run, causes),
-          },
+      explainUnavailableBlocks(blocks) ?? {
+        kind: 'blocksAvailable',
+        outcome: 'Every block is available',
+        mechanism: describeHdfsRepair(run, causes),
+      },
   }
 }
 
@@ -108,6 +114,18 @@ function explainMissingRepair({ end }: FinishedHdfsRun, { live }: BlockWithLiveR
     : say`only ${formatCount(length, 'datanode is', 'datanodes are')} live, and a datanode stores a block at most once`
 }
 
+export function explainUnderReplication(run: FinishedHdfsRun, blocks: Blocks): ValueExplanation | undefined {
+  const { replication } = run.scenario.config
+  const lacking = blocks.filter(({ live }) => live.length < replication)
+  return (
+    lacking[0] && {
+      kind: 'underReplicated',
+      outcome: `${nameBlocks(lacking, 'has', 'have')} fewer than ${formatCount(replication, 'live replica')}`,
+      mechanism: explainMissingRepair(run, lacking[0]),
+    }
+  )
+}
+
 export function measureUnderReplication(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
   const { replication } = run.scenario.config
   const lacking = blocks.filter(({ live }) => live.length < replication)
@@ -120,17 +138,13 @@ export function measureUnderReplication(run: FinishedHdfsRun, blocks: Blocks): H
     isNotable: true,
     explain: (causes) => {
       if (blocks.length === 0) return { kind: 'empty', outcome: 'No file has a finished block' }
-      if (lacking[0])
-        return {
-          kind: 'underReplicated',
-          outcome: `${nameBlocks(lacking, 'has', 'have')} fewer than ${formatCount(replication, 'live replica')}`,
-          mechanism: explainMissingRepair(run, lacking[0]),
+      return (
+        explainUnderReplication(run, blocks) ?? {
+          kind: 'replicated',
+          outcome: describeFullReplication(run, blocks),
+          mechanism: describeHdfsRepair(run, causes) ?? (causes.length > 0 ? undefined : describePipelines(run)),
         }
-      return {
-        kind: 'replicated',
-        outcome: describeFullReplication(run, blocks),
-        mechanism: describeHdfsRepair(run, causes) ?? (causes.length > 0 ? undefined : describePipelines(run)),
-      }
+      )
     },
   }
 }

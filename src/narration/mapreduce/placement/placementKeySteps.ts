@@ -31,7 +31,7 @@ export function choosePlacementKeySteps(
   const explainsReducers = written.some(({ subjects }) => subjects?.parts?.includes(REDUCER_PLACEMENT_PART))
   const leaders = {
     Placement: maps[0],
-    'Later task': late.findLast(isRemoteRead) ?? late.at(-1),
+    'Later task': late.findLast(({ byUser }) => byUser) ?? late.findLast(isRemoteRead) ?? late.at(-1),
     Reducers: explainsReducers ? undefined : firstAttempts.find(({ kind }) => kind === 'reduce'),
     'New worker': repeated,
   }

@@ -5,6 +5,7 @@ import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.t
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
 import { changedValueInSentence as mark, nodeInSentence, say } from '../../sentence.ts'
 import { isRemoteRead, type SkipReason, type TaskPlacement } from './taskPlacements.ts'
+import { describeUserPlacement } from './userPlacement.ts'
 
 const SKIP_PHRASES: Readonly<Record<SkipReason, readonly [singular: string, plural: string, past: string]>> = {
   busy: ['has no free slot', 'have no free slot', 'had no free slot then'],
@@ -13,7 +14,8 @@ const SKIP_PHRASES: Readonly<Record<SkipReason, readonly [singular: string, plur
 }
 
 /** Returns the few words that travel with a task. */
-export function formatReasonForWorker({ read, task, worker, runningTasks }: TaskPlacement): string {
+export function formatReasonForWorker({ read, task, worker, runningTasks, byUser }: TaskPlacement): string {
+  if (byUser) return 'your choice'
   if (read === undefined) return runningTasks === 0 ? 'first idle worker' : 'fewest running tasks'
   return {
     local: `${worker} stores split ${task}`,
@@ -24,7 +26,8 @@ export function formatReasonForWorker({ read, task, worker, runningTasks }: Task
 }
 
 /** Returns a clause such as "its replicas are on w1 and w2, which have no free slot". */
-export function explainRemoteRead({ skipped, hasNewReplicas }: TaskPlacement, isPast = false): string {
+export function explainRemoteRead({ skipped, hasNewReplicas, byUser }: TaskPlacement, isPast = false): string {
+  if (byUser) return `you chose ${byUser.worker}, which ${isPast ? 'had' : 'has'} no replica`
   const listWorkers = (some: typeof skipped) => formatTruncatedList(some.map(({ worker }) => worker))
   if (skipped.length === 0) return 'the master knows of no replica'
   const replicas =
@@ -80,6 +83,9 @@ export function explainPlacements(all: readonly TaskPlacement[], waiting = 0): S
   const [first] = all
   if (first === undefined) return undefined
   const placements = all.filter(({ kind }) => kind === first.kind)
+  // The user's latest choice is assigned last.
+  const byUser = placements.findLast((one) => one.byUser)?.byUser
+  if (byUser) return describeUserPlacement(byUser)
   if (first.previous) return explainRepeatedPlacement(first, first.previous)
   if (first.kind === 'reduce')
     return say`A reducer ${mark('cannot move to its data')}, because it fetches from every map task. So ${placements.length + waiting > 1 ? 'each' : 'the'} reducer goes to ${placements.every(({ runningTasks }) => runningTasks === 0) ? 'the first idle worker' : 'the free worker with the fewest running tasks'}.`

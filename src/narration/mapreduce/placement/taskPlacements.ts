@@ -16,6 +16,7 @@ import {
   type TaskAttemptId,
   type TrackedTaskAttempt,
 } from '../../../protocols/mapreduce/state.ts'
+import { findUserPlacement, type UserPlacement } from './userPlacement.ts'
 
 /** Why the master could not use a worker with a replica. `tried` means that the task runs or has failed there. */
 export type SkipReason = 'dead' | 'busy' | 'tried'
@@ -34,6 +35,7 @@ export interface TaskPlacement {
   readonly previous: TrackedTaskAttempt | undefined
   /** Undefined for a reducer. In a cluster with one rack, every other worker is `remote`. */
   readonly read: 'local' | 'newReplica' | 'sameRack' | 'remote' | undefined
+  readonly byUser: UserPlacement | undefined
   /** Whether HDFS has copied the split since the job began. The master does not learn of such replicas. */
   readonly hasNewReplicas: boolean
   /** The number of tasks that the worker was running when the master chose it. */
@@ -85,9 +87,16 @@ function describeAssignment(
     purpose: attempt.backup ? 'backup' : older.length > 0 ? 'retry' : 'first',
     previous: older.findLast(({ state }) => state !== 'killed') ?? older.at(-1),
     read: newReplicas.includes(attempt.worker) ? 'newReplica' : classifyRead(after, attempt),
+    byUser:
+      attempt.masterChoice !== undefined
+        ? findUserPlacement(recording.frame(assignment.sentStep), job, message.task, attempt)
+        : undefined,
     hasNewReplicas: newReplicas.length > 0,
     runningTasks: listEarlierAttempts(job, id, [...(tracked?.maps ?? []), ...(tracked?.reduces ?? [])]).length,
-    skipped: hosts.map((worker) => ({ worker, reason: findSkipReason(after, job, id, worker) })),
+    skipped: (attempt.masterChoice === undefined ? hosts : []).map((worker) => ({
+      worker,
+      reason: findSkipReason(after, job, id, worker),
+    })),
   }
 }
 

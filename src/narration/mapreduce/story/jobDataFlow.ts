@@ -8,6 +8,8 @@ import { nodeInSentence, say } from '../../sentence.ts'
 import type { Cause } from '../../story/labStory.ts'
 import { countReading } from '../../story/outcome.ts'
 import { countLocalReads } from '../placement/taskPlacements.ts'
+import { explainUserPlacement } from '../placement/userPlacement.ts'
+import { findLastUserPlacement } from './jobLastChange.ts'
 import { type JobStatement, subjectsOfReducedKey } from './jobResult.ts'
 import {
   type FinishedJobRun,
@@ -96,7 +98,9 @@ export function measureLocalReads(run: FinishedJobRun): JobValue[] {
   const { job } = summarizeJobRun(run)
   if (job === null) return []
   const { local, placed } = countLocalReads(job)
+  const byUser = findLastUserPlacement(run)
   const describe = (causes: JobCauses): JobStatement => {
+    if (byUser) return explainUserPlacement(byUser)
     const attempts = job.maps.map(({ attempts, output }) => attempts[output?.attempt ?? -1] ?? attempts.at(-1))
     const task = attempts.findIndex((attempt) => attempt?.locality !== 'node')
     const remote = attempts[task]

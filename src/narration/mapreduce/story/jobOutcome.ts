@@ -16,6 +16,7 @@ import type { Cause, StoryValue, ValueExplanation } from '../../story/labStory.t
 import { countReading, formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
 import { measureDataFlowOfJob, measureLocalReads } from './jobDataFlow.ts'
 import { explainBlockedJob, explainFailureOfJob, findFailureOfJob } from './jobFailure.ts'
+import { measureLastChangeOfJob } from './jobLastChange.ts'
 import { measureOutputOfJob } from './jobOutputAccess.ts'
 import { explainTimeOfJob } from './jobRecovery.ts'
 import { describeJobResult, describeNumericText, describeWrongOutput, type JobStatement } from './jobResult.ts'
@@ -31,9 +32,12 @@ export function measureOutcomeOfJob(run: FinishedJobRun): StoryValue<FinishedJob
   const [now, before = now] = [run.scenario.config, run.originalScenario?.config]
   // These two settings also change the time, but the data flow shows better what they do.
   const isTimeFirst = run.changes.length > 0 || (now.combiner === before.combiner && now.reducers === before.reducers)
+  const localReads = isDone ? measureLocalReads(run) : []
+  const isPlacedByUser = Boolean(now.map_workers?.length)
   const values: JobValue[] = [
     status,
     ...output.filter(({ isBad }) => isBad),
+    ...(isPlacedByUser ? localReads : []),
     ...(isTimeFirst ? [] : dataFlow),
     measureTime(run),
     {
@@ -44,7 +48,7 @@ export function measureOutcomeOfJob(run: FinishedJobRun): StoryValue<FinishedJob
     },
     ...(isTimeFirst ? dataFlow : []),
     ...output.filter(({ isBad }) => !isBad),
-    ...(isDone ? measureLocalReads(run) : []),
+    ...(isPlacedByUser ? [] : localReads),
     {
       id: 'wastedAttempts',
       label: 'Wasted task attempts',
@@ -57,7 +61,12 @@ export function measureOutcomeOfJob(run: FinishedJobRun): StoryValue<FinishedJob
     },
   ]
   const request = run.scenario.actions.findLastIndex((action) => /^(re)?submit$/.test(action.do) && !action.omitted)
-  return [...values.map((value) => ({ ...value, request })), ...measureHdfsRequests(run, listHdfsFileRequests(run))]
+  const lastChange = isDone ? measureLastChangeOfJob(run, !output.some(({ isBad }) => isBad)) : []
+  return [
+    ...lastChange,
+    ...values.map((value) => ({ ...value, request })),
+    ...measureHdfsRequests(run, listHdfsFileRequests(run)),
+  ]
 }
 
 const findVerdict = ({ end }: FinishedJobRun, property: string) =>

@@ -103,9 +103,10 @@ function explainPlacement(
   if (crashed)
     return `. Agent ${crashed.agent} has crashed, but the offer still lists it, and the framework relies on the offer`
   if (isRetry || launches.length === 0) return undefined
-  const { tasks, policy, scheduler } = frameworkStateOf(recording.frame(index), String(node))
+  const { tasks, policy, scheduler, offerAnsweredByUser } = frameworkStateOf(recording.frame(index), String(node))
   const offer = input as MesosMessage | undefined
   const hasChoice = policy !== 'manual' && scheduler === undefined && offer?.kind === 'offer' && offer.parts.length > 1
+  if (offer?.kind === 'offer' && offer.offer === offerAnsweredByUser) return undefined
   if (hasChoice && launches.every(({ task }) => tasks[task]?.prefers.length === 0))
     return '. The framework gives each task the next offered agent that has enough resources'
   if (!launches.every(({ task, agent }) => tasks[task]?.prefers.includes(agent))) return undefined

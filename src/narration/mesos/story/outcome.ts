@@ -14,6 +14,7 @@ import type { ValueExplanation } from '../../story/labStory.ts'
 import { countReading, formatOutcomeTime, formatReading, textReading } from '../../story/outcome.ts'
 import { measureStuckMesosTasks, measureUnreportedMesosTasks } from './failureValues.ts'
 import { explainLostMesosTask } from './faultEffects.ts'
+import { withResultOfLastMesosAction } from './lastAction.ts'
 import { explainMesosAllocation, explainMesosTaskStart, explainRemoteMesosTask } from './scheduling.ts'
 import {
   type FinishedMesosRun,
@@ -99,7 +100,7 @@ export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readon
     ...measurePeak(run, tasks).map((value) => ({ ...value, isDetail: true, request: allStarted.request })),
     { id: 'deadAgents', label: 'Agents marked dead', reading: countReading(dead.length), isDetail: true },
   ]
-  return values.map((value) => withView(run, value))
+  return withResultOfLastMesosAction(run, values).map((value) => withView(run, value))
 }
 
 /** Adds the figure's view, and highlights the nodes that the conclusion names. */

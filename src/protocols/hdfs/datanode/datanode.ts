@@ -8,7 +8,11 @@ import type { HdfsMessageOf } from '../messages.ts'
 import type { BlockAwaitingPipelineAck, BlockId, StoredBlock } from '../state.ts'
 
 /** The part of a worker's state that belongs to its datanode. */
-type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays' | 'heartbeatsUntilReport'>
+type Datanode = Pick<MapReduceWorkerState, 'blocks' | 'relays' | 'heartbeatsUntilReport' | 'hardware'>
+
+/** Returns the field with which a message registers an added worker. Other workers need none. */
+export const registrationFieldOf = ({ hardware }: Datanode): Pick<Datanode, 'hardware'> =>
+  hardware ? { hardware: { ...hardware } } : {}
 
 /** Stores a block and forwards it down the pipeline. The last datanode sends the acknowledgment. */
 export function storeAndForwardBlock(
@@ -104,7 +108,7 @@ export function sendDatanodeHeartbeat(
   // A namenode that forgets its locations may need a report at any time.
   if (!isBack && d.heartbeatsUntilReport && !settings.forgetsLocations) {
     d.heartbeatsUntilReport--
-    ctx.send(NAMENODE, { kind: 'heartbeat', skipsReport: true })
+    ctx.send(NAMENODE, { kind: 'heartbeat', skipsReport: true, ...registrationFieldOf(d) })
     ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
     ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: false })
     return
@@ -119,7 +123,7 @@ export function sendDatanodeHeartbeat(
     if (stamp !== undefined) appended.push([block, { bytes: data.length, stamp }])
   }
   const grown = appended.length > 0 ? { grown: Object.fromEntries(appended) } : {}
-  ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack && { isBack }), ...grown })
+  ctx.send(NAMENODE, { kind: 'heartbeat', blocks, ...(isBack && { isBack }), ...grown, ...registrationFieldOf(d) })
   ctx.setTimer({ kind: 'beat' }, settings.heartbeat_us, 'background')
   if (!isBack) ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: true })
 }

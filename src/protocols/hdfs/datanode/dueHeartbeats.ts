@@ -16,10 +16,9 @@ import {
   type MapReduceState,
   type MapReduceWorkerState,
   NAMENODE,
-  type TrackedWorker,
 } from '../../mapreduce/state.ts'
 import { reachableDatanodes } from '../namenode/onDemandMaintenance.ts'
-import type { NamenodeState, TrackedDatanode } from '../state.ts'
+import type { NamenodeState } from '../state.ts'
 
 /** Returns a command for each datanode whose heartbeat is due after `event`, and which no ping has asked for it. */
 export function dueHeartbeatCommands(
@@ -43,7 +42,10 @@ export function dueHeartbeatCommands(
 const isMasterPinging = (world: World<MapReduceState>): boolean =>
   isNodeUp(world, MAPREDUCE_MASTER) && (world.state(MAPREDUCE_MASTER) as MapReduceMasterState).job?.phase === 'running'
 
-const trackedDatanode = (n: NamenodeState, name: string) => n.datanodes[name] as TrackedDatanode
+/** An added worker that has not registered yet is as overdue as a worker that is marked dead. */
+const UNREGISTERED = { alive: false, heard: 0 } as const
+
+const trackedDatanode = (n: NamenodeState, name: string) => n.datanodes[name] ?? UNREGISTERED
 
 /** Returns the running datanodes that have sent nothing to the master or to the namenode in the last round of pings. */
 function findDatanodesThatMissedPing(world: World<MapReduceState>, cluster: MapReduceCluster): string[] {
@@ -52,7 +54,7 @@ function findDatanodesThatMissedPing(world: World<MapReduceState>, cluster: MapR
   // While the job runs, the master has just started the next round.
   const lastRound = master.job.tick - (master.job.phase === 'running' ? 1 : 0)
   return reachableDatanodes(world, cluster).filter((name) => {
-    const worker = master.workers[name] as TrackedWorker
+    const worker = master.workers[name] ?? UNREGISTERED
     const datanode = trackedDatanode(n, name)
     // The master counts a registration as a sign of life, but no heartbeat accompanies it.
     const hasJustRegistered = (world.state(name) as MapReduceWorkerState).registrations > 0

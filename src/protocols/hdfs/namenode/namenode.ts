@@ -1,5 +1,5 @@
 import type { Address } from '../../../engine/kernel/role.ts'
-import { sumOfField } from '../../collections.ts'
+import { sumOfField, withoutUndefinedFields } from '../../collections.ts'
 import type { MapReduceContext, MapReduceRole, MapReduceSettings } from '../../mapreduce/settings.ts'
 import type { HdfsFailure } from '../failures.ts'
 import type { HdfsMessageOf } from '../messages.ts'
@@ -236,11 +236,17 @@ function startMaintenance(n: NamenodeState, settings: MapReduceSettings, ctx: Ma
 /** Handles a datanode's heartbeat, and starts the namenode's clock if it is stopped. */
 function onHeartbeat(
   n: NamenodeState,
-  { blocks, grown = {} }: HdfsMessageOf<'heartbeat'>,
+  { blocks, grown = {}, hardware }: HdfsMessageOf<'heartbeat'>,
   from: string,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
+  const isNew = hardware !== undefined && n.datanodes[from] === undefined
+  if (isNew) {
+    const { rack, disk } = hardware
+    n.datanodes[from] = withoutUndefinedFields({ rack, disk, alive: true, heard: n.tick })
+    ctx.note?.({ kind: 'datanodeRegistered', datanode: from, rack })
+  }
   const datanode = n.datanodes[from]
   if (datanode === undefined) return
   datanode.heard = n.tick
@@ -250,7 +256,7 @@ function onHeartbeat(
   if (isBack) ctx.note?.({ kind: 'datanodeMarkedAlive', datanode: from, isMaintaining: isBlockMaintenanceActive(n) })
   const hasDiscarded =
     blocks !== undefined && processBlockReport(n, from, { blocks, grown }, targetReplicaCount(n), ctx)
-  if (isBack) return updateUnderReplicatedBlocks(n, settings)
+  if (isBack || isNew) return updateUnderReplicatedBlocks(n, settings)
   if (!hasDiscarded) ctx.note?.({ kind: 'datanodeHeartbeatReceived', datanode: from })
 }
 

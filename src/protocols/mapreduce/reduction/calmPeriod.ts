@@ -22,7 +22,6 @@ import {
   type MapReduceState,
   type MapReduceWorkerState,
   NAMENODE,
-  type TrackedWorker,
 } from '../state.ts'
 import { runTasksWithoutSimulation } from '../user-functions/runTasks.ts'
 
@@ -151,7 +150,9 @@ export function willFailureDetectorsStayQuiet(
   if (speculative || !isNodeUp(world, MAPREDUCE_MASTER) || !isNodeUp(world, NAMENODE)) return false
   if (otherTimers.some(({ timer }) => timer.kind === 'noWrite' || timer.kind === 'noPiece')) return true
   return workers.every(({ name, isUp }) => {
-    const { alive, heard } = master.workers[name] as TrackedWorker
+    const tracked = master.workers[name]
+    if (tracked === undefined) return false
+    const { alive, heard } = tracked
     const isOverdue = alive && (master.job?.tick ?? 0) - heard >= patience
     return alive === isUp && !isOverdue && namenode.datanodes[name]?.alive === isUp
   })

@@ -24,13 +24,15 @@ export interface TaskAttemptPlacement {
   readonly locality: DataLocality | null
   /** Whether the attempt is a backup for a straggler. */
   readonly backup: boolean
+  /** See `TrackedTaskAttempt.masterChoice`. */
+  readonly masterChoice?: string | null
 }
 
 /** Starts a new attempt at a task: records the attempt, and sends the task to the chosen worker. */
 export function assignTask(
   m: MapReduceMasterState,
   job: MapReduceJob,
-  { kind, task, worker, locality, backup }: TaskAttemptPlacement,
+  { kind, task, worker, locality, backup, masterChoice }: TaskAttemptPlacement,
   ctx: MapReduceContext,
 ): TaskAssignment {
   const found = findTaskOfJob(job, kind, task) as MapReduceTask
@@ -42,6 +44,7 @@ export function assignTask(
     state: 'running',
     locality,
     backup,
+    ...(masterChoice !== undefined && { masterChoice }),
     operation: ctx.begin({ do: 'attempt', attempt: id, worker, backup } satisfies MapReduceOperation),
     startedTick: job.tick,
     copied: false,

@@ -41,6 +41,11 @@ export function chooseWorker(
   return leastLoaded(m, eligibleWorkers(m, attemptsOfTask(job, kind, task), candidates))
 }
 
+export function localityOfWorker(m: MapReduceMasterState, map: MapTask, worker: string): DataLocality {
+  const isAt = (locality: DataLocality) => workersNearSplit(m, map, locality, new Set([worker])).length > 0
+  return isAt('node') ? 'node' : isAt('rack') ? 'rack' : 'remote'
+}
+
 function workersNearSplit(
   m: MapReduceMasterState,
   { split: { hosts } }: MapTask,

@@ -3,6 +3,7 @@ import type { JobMessageOf } from '../messages.ts'
 import { startReplyTimer } from '../requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
 import {
+  createTrackedWorker,
   MAPREDUCE_CLIENT,
   type MapReduceJob,
   type MapReduceMasterState,
@@ -31,7 +32,7 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
   return {
     onMessage(m, message, from, ctx) {
       if (message.kind === 'submit') return onJobSubmitted(m, message, settings, ctx)
-      if (message.kind === 'register') return onRegister(m, from as string, message.epoch, settings, ctx)
+      if (message.kind === 'register') return onRegister(m, from as string, message, settings, ctx)
       const { job } = m
       if (job === null) return
       switch (message.kind) {
@@ -131,7 +132,7 @@ function onHeartbeat(
 ): void {
   const w = m.workers[from]
   if (w?.alive !== true) return
-  if (message.epoch > w.epoch) return onRegister(m, from, message.epoch, settings, ctx)
+  if (message.epoch > w.epoch) return onRegister(m, from, message, settings, ctx)
   w.heard = job.tick
   if (job.phase !== 'running') return
   const lost = message.unknown.filter((id) => w.maps.includes(id) || w.reduces.includes(id))
@@ -154,14 +155,16 @@ function resendOutputLocations(job: MapReduceJob, attempt: TaskAttemptId, worker
   ctx.note?.({ kind: 'outputLocationsResent', worker })
 }
 
-/** Handles a worker that registers again. The tasks that ran there before are lost. */
+/** Handles a worker that is new or registers again. The tasks that ran there before are lost. */
 function onRegister(
   m: MapReduceMasterState,
   from: string,
-  epoch: number,
+  { epoch, hardware }: Omit<JobMessageOf<'register'>, 'kind'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
+  const isNew = hardware !== undefined && m.workers[from] === undefined
+  if (isNew) m.workers[from] = { ...createTrackedWorker(hardware), epoch }
   const w = m.workers[from]
   if (w === undefined || epoch < w.epoch) return
   const { job } = m
@@ -174,7 +177,7 @@ function onRegister(
   w.epoch = epoch
   w.heard = job?.tick ?? 0
   ctx.send(from, { kind: 'registered', epoch, forget, pings: job?.phase === 'running' })
-  ctx.note?.({ kind: 'workerRegistered', worker: from })
+  ctx.note?.({ kind: 'workerRegistered', worker: from, isNew })
   if (job?.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
 }
 

@@ -5,12 +5,13 @@ import {
   type MapReduceJob,
   type MapReduceMasterState,
   type MapReduceTaskKind,
+  type MapTask,
   parseAttemptId,
   type TaskAssignment,
 } from '../state.ts'
 import type { TaskAttemptPlacement } from './assignTasks.ts'
 import { assignTask } from './assignTasks.ts'
-import { attemptsOfTask, chooseWorker, hasFreeTaskSlot, workersWithFreeSlot } from './chooseWorker.ts'
+import { attemptsOfTask, chooseWorker, hasFreeTaskSlot, localityOfWorker, workersWithFreeSlot } from './chooseWorker.ts'
 
 /**
  * Where a map task may run, relative to its input, in order of preference. MapReduce moves the computation to the data
@@ -32,7 +33,7 @@ export function scheduleWaitingTasks(
   ctx: MapReduceContext,
 ): void {
   if (!settings.placesTasks) return
-  const assigned = [...scheduleMaps(m, job, ctx), ...scheduleReduces(m, job, settings, ctx)]
+  const assigned = [...scheduleMaps(m, job, settings, ctx), ...scheduleReduces(m, job, settings, ctx)]
   if (assigned.length > 0) ctx.note?.({ kind: 'tasksScheduled', assigned })
 }
 
@@ -53,21 +54,78 @@ function tryToAssign(
   return assignment
 }
 
-function scheduleMaps(m: MapReduceMasterState, job: MapReduceJob, ctx: MapReduceContext): TaskAssignment[] {
-  if (job.waitingMaps.length === 0) return []
-  const assigned: TaskAssignment[] = []
+/**
+ * Calls `assign` for each waiting map task that can start, and returns the other tasks. The user's choices come first.
+ * `assign` must add the attempt to its worker in `m`.
+ */
+function placeWaitingMaps(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  chosenWorkers: ReadonlyMap<number, string>,
+  assign: (placement: TaskAttemptPlacement, isChosen: boolean) => void,
+): readonly number[] {
   const free = workersWithFreeSlot(m, 'map')
-  for (const locality of LOCALITIES) {
-    if (job.waitingMaps.length === 0 || free.size === 0) break
-    const waiting = [...unwrapDraftForReading(job.waitingMaps)]
-    const left: number[] = []
-    for (const task of waiting) {
-      const assignment = tryToAssign(m, job, { kind: 'map', task, locality, backup: false }, free, ctx)
-      if (assignment === undefined) left.push(task)
-      else assigned.push(assignment)
-    }
-    if (left.length < waiting.length) job.waitingMaps = left
+  const findChosenWorker = (task: number) => {
+    const worker = chosenWorkers.get(task)
+    if (worker === undefined || !m.workers[worker]?.alive) return undefined
+    const { attempts, earlier } = job.maps[task] as MapTask
+    return attempts.length === earlier ? worker : undefined
   }
+  const start = (task: number, worker: string | undefined, locality?: DataLocality) => {
+    if (worker === undefined || !free.has(worker)) return false
+    const distance = locality ?? localityOfWorker(m, job.maps[task] as MapTask, worker)
+    assign({ kind: 'map', task, worker, locality: distance, backup: false }, locality === undefined)
+    if (!hasFreeTaskSlot(m.workers[worker], 'map')) free.delete(worker)
+    return true
+  }
+  let waiting = unwrapDraftForReading(job.waitingMaps)
+  for (const task of chosenWorkers.keys())
+    if (waiting.includes(task) && start(task, findChosenWorker(task)))
+      waiting = waiting.filter((other) => other !== task)
+  for (const locality of LOCALITIES) {
+    if (free.size === 0) break
+    waiting = waiting.filter(
+      (task) =>
+        free.size === 0 ||
+        findChosenWorker(task) !== undefined ||
+        !start(task, chooseWorker(m, job, { kind: 'map', task, locality }, free), locality),
+    )
+  }
+  return waiting
+}
+
+/** Runs the scheduler on a copy of the workers' loads, without the user's choice for `task`. */
+function findChoiceOfMaster(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  chosenWorkers: ReadonlyMap<number, string>,
+  task: number,
+): string | null {
+  const workers = Object.fromEntries(Object.entries(m.workers).map(([name, w]) => [name, { ...w, maps: [...w.maps] }]))
+  const others = new Map([...chosenWorkers].filter(([other]) => other !== task))
+  let choice: string | null = null
+  placeWaitingMaps({ role: 'master', workers, job }, job, others, (placement) => {
+    workers[placement.worker]?.maps.push(`m${placement.task}`)
+    if (placement.task === task) choice = placement.worker
+  })
+  return choice
+}
+
+function scheduleMaps(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  { chosenWorkers }: MapReduceSettings,
+  ctx: MapReduceContext,
+): TaskAssignment[] {
+  if (job.waitingMaps.length === 0) return []
+  const waiting = [...chosenWorkers.keys()].filter((task) => job.maps[task]?.state === 'waiting')
+  const choices = new Map(waiting.map((task) => [task, findChoiceOfMaster(m, job, chosenWorkers, task)]))
+  const assigned: TaskAssignment[] = []
+  const left = placeWaitingMaps(m, job, chosenWorkers, (placement, isChosen) => {
+    const masterChoice = choices.get(placement.task) ?? null
+    assigned.push(assignTask(m, job, isChosen ? { ...placement, masterChoice } : placement, ctx))
+  })
+  if (assigned.length > 0) job.waitingMaps = [...left]
   return assigned
 }
 

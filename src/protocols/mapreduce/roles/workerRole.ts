@@ -6,6 +6,7 @@ import {
   discardReplicas,
   onPipelineAck,
   onPipelineTimeout,
+  registrationFieldOf,
   sendDatanodeHeartbeat,
   sendReplica,
   serveBlockRead,
@@ -147,12 +148,16 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
     },
 
     onCommand(w, command, ctx) {
+      if (command.do === 'start') {
+        ctx.note?.({ kind: 'workerAdded', rack: w.rack, isHdfsOnly: settings.isHdfsOnly })
+        return announceStart(w, settings, ctx)
+      }
       if (command.do === 'beat') {
         if (!settings.keepsBlocks) w.reportsBlocks = true
         return sendDatanodeHeartbeat(w, false, settings, ctx)
       }
       if (command.do === 'heartbeat') {
-        ctx.send(NAMENODE, { kind: 'heartbeat', stableName: 'unpromptedHeartbeat' })
+        ctx.send(NAMENODE, { kind: 'heartbeat', stableName: 'unpromptedHeartbeat', ...registrationFieldOf(w) })
         return ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: false })
       }
       if ('file' in command) return startHdfsOperation(w, command, settings, ctx)
@@ -170,11 +175,16 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
       forgetTasks(w)
       ctx.note?.({ kind: 'workerRecovered', isHdfsOnly: settings.isHdfsOnly })
       abortHdfsOperations(w, ctx)
-      if (settings.keepsBlocks || w.reportsBlocks) sendDatanodeHeartbeat(w, true, settings, ctx)
-      else ctx.send(NAMENODE, { kind: 'heartbeat' })
-      if (!settings.isHdfsOnly) register(w, settings, ctx)
+      announceStart(w, settings, ctx)
     },
   }
+}
+
+/** Tells the namenode, and the master if there is a job, that the worker is running. */
+function announceStart(w: MapReduceWorkerState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (settings.keepsBlocks || w.reportsBlocks) sendDatanodeHeartbeat(w, true, settings, ctx)
+  else ctx.send(NAMENODE, { kind: 'heartbeat', ...registrationFieldOf(w) })
+  if (!settings.isHdfsOnly) register(w, settings, ctx)
 }
 
 /**
@@ -190,7 +200,7 @@ function register(w: MapReduceWorkerState, settings: MapReduceSettings, ctx: Map
   if (w.registrations >= MAX_REGISTRATIONS) return
   w.registrations++
   resetWatchdog(w, settings, ctx)
-  ctx.send(MAPREDUCE_MASTER, { kind: 'register', epoch: w.epoch })
+  ctx.send(MAPREDUCE_MASTER, { kind: 'register', epoch: w.epoch, ...registrationFieldOf(w) })
   ctx.note?.({ kind: 'registrationSent' })
 }
 
@@ -215,7 +225,7 @@ function onRegistered(
     killAllAttempts(w, ctx)
     forgetTasks(w)
   }
-  ctx.note?.({ kind: 'registrationConfirmed', wasMarkedDead: forget })
+  ctx.note?.({ kind: 'registrationConfirmed', wasMarkedDead: forget, isNew: w.hardware !== undefined && epoch === 0 })
 }
 
 /**
@@ -247,7 +257,7 @@ function answerPing(
     }
   }
   ctx.send(MAPREDUCE_MASTER, { kind: 'pong', epoch: w.epoch, unknown, versions })
-  ctx.send(NAMENODE, { kind: 'heartbeat' })
+  ctx.send(NAMENODE, { kind: 'heartbeat', ...registrationFieldOf(w) })
 }
 
 export function killAllAttempts(w: MapReduceWorkerState, ctx: MapReduceContext): void {

@@ -1,9 +1,16 @@
 import { idsOfItems } from '../../../engine/text/collections.ts'
 import type { MesosHandlerContext } from '../facts.ts'
-import type { MesosCommandOf, UserRequestedTaskLaunch } from '../messages.ts'
-import { type ResourcesOnAgent, resourcesNeededForLaunch } from '../resources.ts'
+import type { MesosCommandOf } from '../messages.ts'
+import {
+  NO_RESOURCES,
+  type OfferedResourceList,
+  type ResourcesOnAgent,
+  resourcesFit,
+  resourcesNeededForLaunch,
+  sumResourcesByAgent,
+} from '../resources.ts'
 import { createFrameworkTask } from '../scenario/specs.ts'
-import { type FrameworkState, type ReceivedOffer, shallowCopyEach } from '../state.ts'
+import { type FrameworkState, type ReceivedOffer, shallowCopyEach, type UserRequestedTaskLaunch } from '../state.ts'
 import { discardOffers } from './decisionTime.ts'
 import { markTaskLaunched } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
@@ -11,9 +18,13 @@ import { sendOfferReply } from './replies.ts'
 /** Launches the tasks that the user chose on the open offers, and declines the remaining resources. */
 export function acceptOffersManually(
   f: FrameworkState,
-  { launches, refuse_us }: MesosCommandOf<'accept'>,
+  { launches, refuse_us, isOnArrival }: Omit<MesosCommandOf<'accept'>, 'do'>,
   ctx: MesosHandlerContext,
 ): void {
+  if (f.offers.length === 0 && isOnArrival) {
+    f.nextAnswer = { launches: shallowCopyEach(launches), refuse_us }
+    return ctx.note?.({ kind: 'answerPrepared' })
+  }
   if (f.offers.length === 0) return ctx.note?.({ kind: 'noOfferToAnswer' })
   const sent = launches.flatMap((launch) =>
     prepareTask(f, launch) ? [markTaskLaunched(f, launch.task, launch.agent, offerOf(f, launch.agent), ctx)] : [],
@@ -22,6 +33,26 @@ export function acceptOffersManually(
   sendOfferReply(f, { kind: 'accept', offers, launches: sent, refuse_us: refuse_us ?? f.refuse_us }, ctx)
   discardOffers(f, () => true, ctx)
   ctx.note?.(sent.length > 0 ? { kind: 'tasksPlaced', launches: sent } : { kind: 'noTasksChosen' })
+}
+
+export function discardPreparedAnswer(f: FrameworkState): void {
+  // A run without a prepared answer must not gain the field, because that would change its states.
+  if (f.nextAnswer) f.nextAnswer = null
+}
+
+export function launchesFitOffer(
+  f: FrameworkState,
+  launches: readonly UserRequestedTaskLaunch[],
+  parts: OfferedResourceList,
+): boolean {
+  const offered = sumResourcesByAgent(parts)
+  const needed = launches.map((launch) => ({
+    agent: launch.agent,
+    ...(resourcesNeededForLaunch(launch, f.tasks[launch.task]) ?? NO_RESOURCES),
+  }))
+  return sumResourcesByAgent(needed)
+    .entries()
+    .every(([agent, needs]) => resourcesFit(needs, offered.get(agent) ?? NO_RESOURCES))
 }
 
 /**

@@ -11,6 +11,7 @@ import {
 } from '../state.ts'
 import { decisionTimeForOffer, exemptJobsFromDecisionTime, startDecidingOnOldestOffer } from './decisionTime.ts'
 import { updateDelaySchedulingTimers } from './delayScheduling.ts'
+import { acceptOffersManually, discardPreparedAnswer, launchesFitOffer } from './manualReplies.ts'
 import { planTaskLaunches } from './placement.ts'
 import { markTaskLaunched, shouldSuppressOffers, suppressOffers } from './queue.ts'
 import { sendOfferReply } from './replies.ts'
@@ -23,6 +24,15 @@ export function onResourceOffer(f: FrameworkState, offered: OfferPayload, ctx: M
   if (f.seen.includes(offer)) return ctx.note?.({ kind: 'duplicateOfferIgnored' })
   pushAndDropOldest(f.seen, offer, MAX_OFFER_IDS_FOR_DEDUPLICATION)
   if (tasks !== undefined) return launchAssignedTasks(f, offer, tasks, ctx)
+  const answer = f.nextAnswer
+  discardPreparedAnswer(f)
+  // If the offer that the user answered was lost, this offer can contain other resources.
+  if (answer && launchesFitOffer(f, answer.launches, parts)) {
+    f.offerAnsweredByUser = offer
+    f.offers.push({ id: offer, parts: shallowCopyEach(parts) })
+    return acceptOffersManually(f, answer, ctx)
+  }
+  if (f.declinesWhenIdle && f.queue.length === 0) return answerOffer(f, offered, ctx)
   const isManual = f.policy === 'manual'
   const think_us = isManual ? 0 : decisionTimeForOffer(f, parts)
   if (!isManual && think_us === 0 && f.offers.length === 0) return answerOffer(f, offered, ctx)

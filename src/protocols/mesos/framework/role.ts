@@ -14,7 +14,7 @@ import {
 import { discardOffers } from './decisionTime.ts'
 import { onLocalityWaitExpired } from './delayScheduling.ts'
 import { onMasterHeartbeat } from './heartbeat.ts'
-import { acceptOffersManually, declineOffersManually } from './manualReplies.ts'
+import { acceptOffersManually, declineOffersManually, discardPreparedAnswer } from './manualReplies.ts'
 import { onOfferDecisionTimeElapsed, onResourceOffer } from './offers.ts'
 import {
   requeueTask,
@@ -87,6 +87,7 @@ export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): 
    */
   onRecover(f, ctx) {
     f.offers = []
+    discardPreparedAnswer(f)
     f.answers = []
     f.registered = false
     f.tries = 0
@@ -120,6 +121,7 @@ function followNewLeader(f: FrameworkState, master: string, epoch: number, ctx: 
   f.epoch = epoch
   f.registered = false
   discardOffers(f, () => true, ctx)
+  discardPreparedAnswer(f)
   f.answers = []
   f.tries = 0
   cancelTimerIfSet(f.retry, ctx)

@@ -200,6 +200,10 @@ const framework = strictObjectSchema({
     v.boolean('true or false'),
     true,
   ),
+  declines_when_idle: optionalField(
+    'If true, a framework with the policy "manual" declines offers by itself while it has no waiting tasks.',
+    v.boolean('true or false'),
+  ),
   tasksPerOffer: optionalField(
     'Maximum number of tasks that the framework launches per offer. It declines the rest of the offer, and the master may offer those resources to it again at once.',
     integerSchema(1, MESOS_LIMITS.tasks),
@@ -302,6 +306,10 @@ const ownActions = [
         limitedListSchema(launch, MESOS_LIMITS.tasks, 'launches'),
       ),
       refuse_s: refuse,
+      on_arrival: optionalField(
+        'If true, and the framework holds no offer, this answer applies to the next offer that arrives, in place of the framework’s policy. The answer is discarded if its tasks do not fit that offer.',
+        v.boolean('true or false'),
+      ),
     },
   ),
   defineActionSchema(

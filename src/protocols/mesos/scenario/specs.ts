@@ -56,6 +56,7 @@ export function toFrameworkSpec(config: FrameworkConfig, cluster: MesosConfig) {
     wait_us: secondsToMicroseconds(config.wait_s),
     refuse_us: secondsToMicroseconds(config.refuse_s),
     suppresses: config.suppresses,
+    ...(config.declines_when_idle && { declinesWhenIdle: true }),
     tasksPerOffer: config.tasksPerOffer ?? null,
     failover_us: secondsToMicrosecondsOrNull(config.failover_timeout_s),
     tasks: toMesosTaskSpecs(config.tasks),

@@ -1,4 +1,4 @@
-import { use, useEffect, useEffectEvent, useState } from 'react'
+import { use, useEffect, useEffectEvent, useRef, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { toSvgTransform } from '../../../scene/graphics/figureSpace.ts'
@@ -23,6 +23,8 @@ import { useFigureDrag } from './useFigureDrag.ts'
 const KEY_DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }
 /** The number of positions that an arrow key moves while Shift is held. */
 const SHIFT_STEPS = 10
+/** Nobody can read a sentence that changes in every frame, and laying it out takes longer than drawing the preview. */
+const MIN_SENTENCE_ms = 200
 
 /** While an item is being moved, the arrow keys, Enter and Escape control that item instead of the run. */
 function useDragKeys(move: (side: -1 | 1) => void, drop: () => void): void {
@@ -86,6 +88,7 @@ function findDraggable(target: Element, node: Address | undefined): DraggableIte
 function commitDrop(preview: DropPreview | undefined): void {
   cancelDrag()
   if (preview !== undefined && preview.actions.length > 0) performAction(preview.actions)
+  preview?.onDrop?.()
 }
 
 function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: HtmlElementRef }) {
@@ -97,10 +100,17 @@ function ActiveDrag({ behavior, box }: { behavior: DragBehavior; box: HtmlElemen
   const preview = behavior.preview(pull ? behavior.targetAt(pull) : target, pull?.to)
   const [refusal] = opened && preview.actions.length > 0 ? validateChallengeActions(opened, preview.actions) : []
   const says = useStableValue(refusal ? [refusal.text] : preview.description, areEqualAsJson)
+  const lastSaid_ms = useRef(Number.NEGATIVE_INFINITY)
   useEffect(() => {
-    say(says)
-    return () => say(undefined)
+    const show = () => {
+      lastSaid_ms.current = performance.now()
+      say(says)
+    }
+    const timer = setTimeout(show, lastSaid_ms.current + MIN_SENTENCE_ms - performance.now())
+    return () => clearTimeout(timer)
   }, [say, says])
+  // Clearing the sentence between two previews would render the whole page again.
+  useEffect(() => () => say(undefined), [say])
   const move = (side: -1 | 1) => setTarget((old: unknown) => behavior.adjacentTarget(old, side))
   useDragKeys(move, () => commitDrop(preview))
   return (

@@ -11,6 +11,8 @@ export interface DropPreview {
   readonly actions: readonly ScenarioAction[]
   /** The SVG preview that is drawn over the figure. */
   readonly ghost: ReactNode
+  /** For a drop whose effect is not only an action, such as a part of an answer that is sent later. */
+  onDrop?(): void
 }
 
 /**

@@ -17,7 +17,7 @@ interface Press {
 
 /**
  * Handles dragging the items of a figure with mouse, pen or touch. It ignores a press that does not move (a click) and
- * a press on the background (which pans the figure).
+ * a press on the background (which pans the figure). It marks the draggable item under the pointer with `data-draggable`.
  *
  * It adds DOM listeners directly. React's listeners would run after the figure had already started to pan, and they
  * cannot stop a touch from scrolling the page.
@@ -46,6 +46,20 @@ export function useFigureDrag(
       press = undefined
       cancelDrag()
     }
+    let hovered: Element | undefined
+    const markDraggable = (shape: Element | undefined) => {
+      if (shape === hovered) return
+      hovered?.removeAttribute('data-draggable')
+      shape?.setAttribute('data-draggable', '')
+      hovered = shape
+    }
+    on('pointermove', (event) => {
+      if (event.buttons !== 0) return
+      // A node on a canvas has no shape of its own.
+      const shape = (event.target as Element).closest('[data-message], [data-grip], [data-node]') ?? figure
+      if (shape !== hovered || shape === figure) markDraggable(find(event) && shape)
+    })
+    figure.addEventListener('pointerleave', () => markDraggable(undefined), { signal: controller.signal })
     const move = (event: PointerEvent) => {
       if (event.buttons === 0 && !press?.isDrag) press = undefined
       if (press === undefined || !event.isPrimary) return
@@ -84,6 +98,7 @@ export function useFigureDrag(
     })
     return () => {
       controller.abort()
+      markDraggable(undefined)
       cancelDrag()
     }
   }, [box])

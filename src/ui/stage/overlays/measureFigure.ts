@@ -35,13 +35,18 @@ export function useFigureMeasurement<Result>(
   return result
 }
 
-/** Returns a node's largest visible shape, because the node's group may also hold marks that lie far from it. */
+/** Returns the main shape of a node, or undefined if the node is not drawn. */
 export function findNodeShape(figure: Element, address: Address): Element | undefined {
   const node = figure.querySelector(`[data-node="${CSS.escape(String(address))}"]`)
   if (node === null) return undefined
-  const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].filter(isPainted)
-  const shape = least(shapes, (one) => -one.getBoundingClientRect().width) ?? node
+  const shape = findMainShape(node)
   return shape.getBoundingClientRect().width > 0 ? shape : undefined
+}
+
+/** Returns a node's largest visible shape, because the node's group may also hold marks that lie far from it. */
+export function findMainShape(node: Element): Element {
+  const shapes = [...node.querySelectorAll(':scope > :is(circle, rect)')].filter(isPainted)
+  return least(shapes, (one) => -one.getBoundingClientRect().width) ?? node
 }
 
 function isPainted(shape: Element): boolean {

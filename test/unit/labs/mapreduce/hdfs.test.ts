@@ -364,7 +364,7 @@ describe('the layout of HDFS', () => {
       const recorded = recordJob({ ...scenario, actions: [...scenario.actions, { do: 'crash', node, at_step: 17 }] })
       for (let cursor = 17; cursor <= Math.min(120, recorded.recording.length); cursor++) {
         const drawing = drawingAt(recorded, cursor)
-        const svg = renderToStaticMarkup(createElement(HdfsFigure, { scene: drawing }))
+        const svg = renderToStaticMarkup(createElement(HdfsFigure, { scene: { ...drawing, callouts: [] } }))
         expect(svg).not.toMatch(/NaN|Infinity|="-\d/)
       }
     },
@@ -459,7 +459,7 @@ test('without the client, the namenode is centered, and its line to a silent dat
 
 test('packets replace the block on its pipeline, and the first packet is farthest along', () => {
   const drawing = drawingAt(silent, arrivalStep(silent, 'write'), undefined, { packets: true })
-  const svg = renderToStaticMarkup(createElement(HdfsFigure, { scene: drawing }))
+  const svg = renderToStaticMarkup(createElement(HdfsFigure, { scene: { ...drawing, callouts: [] } }))
   expect(drawing.messages.filter(({ isData }) => isData)).toEqual([])
   expect([...svg.matchAll(/data-packet[^>]*>(\d)/g)].map(([, number]) => number).join('')).toBe('789456123')
 })

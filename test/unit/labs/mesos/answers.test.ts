@@ -8,7 +8,7 @@ import {
   placeRemainingTasks,
   previewTaskPlacement,
 } from '../../../../src/labs/mesos/answer/draft.ts'
-import { narrateSentOfferAnswers, narrateUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/narration.ts'
+import { narrateSentOfferAnswers, narrateTaskPlacement } from '../../../../src/labs/mesos/answer/narration.ts'
 import { findOffersAwaitingUser } from '../../../../src/labs/mesos/model/openOffers.ts'
 import { publicScenario, read } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
@@ -16,15 +16,6 @@ import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf } from './suppo
 
 const answersAtEnd = (run) => findOffersAwaitingUser(run.frame(run.length))
 const mine = (tasks) => recordedMesos(mesosScenario({ frameworks: [{ name: 'Mine', policy: 'manual', tasks }] }))
-const draft = (changes = {}) => ({
-  framework: 'Mine',
-  offers: '1',
-  places: {},
-  held: undefined,
-  over: undefined,
-  refuse_s: 5,
-  ...changes,
-})
 
 test('the narration says what the user’s answer has done', () => {
   const narrate = (answer) => {
@@ -76,9 +67,9 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
       stranded: ['task 3'],
       others: ['S1', 'S3'],
     })
-    const text = sentenceToText(narrateUnsentOfferAnswer(answer, draft({ places, held: 'task 1', over: 'S2' }), label))
+    const text = sentenceToText(narrateTaskPlacement(answer, places, 'task 1', 'S2', label))
     expect(text).toMatchInlineSnapshot(
-      `"You are Mine’s scheduler. If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. You could use S1, S3 instead."`,
+      `"If you place task 1 on S2, that agent has no CPU left, and task 3 no longer fits anywhere. You could use S1, S3 instead."`,
     )
     expect(previewTaskPlacement(answer, places, 'task 4', 'S3').isPossible).toBe(false)
   })
@@ -89,9 +80,9 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
       spent: [],
       stranded: [],
     })
-    expect(
-      sentenceToText(narrateUnsentOfferAnswer(answer, draft({ held: 'task 2', over: 'S2' }), label)),
-    ).toMatchInlineSnapshot(`"You are Mine’s scheduler. If you place task 2 on S2, that agent has 4 CPUs, 4 GB left."`)
+    expect(sentenceToText(narrateTaskPlacement(answer, {}, 'task 2', 'S2', label))).toMatchInlineSnapshot(
+      `"If you place task 2 on S2, that agent has 4 CPUs, 4 GB left."`,
+    )
   })
 
   test('automatic placement keeps the user’s placements', () => {
@@ -100,17 +91,20 @@ describe('composing an answer, where S1 has <8 CPU, 8 GB>, S2 has <8, 16> and S3
     expect(places['task 4']).toBeUndefined()
   })
 
-  test('placed tasks are launched, and without any the offer is declined for the chosen time', () => {
-    expect(convertOfferAnswerToAction(answer, draft({ places: { 'task 1': 'S2' } }))).toEqual({
+  test('a task that does not fit says why', () => {
+    expect(sentenceToText(narrateTaskPlacement(answer, { 'task 1': 'S1' }, 'task 2', 'S1', () => 'M2'))).toBe(
+      'Task M2 needs 4 CPUs, 12 GB, but the offer has only 0 CPUs, 6 GB left on agent S1.',
+    )
+    expect(sentenceToText(narrateTaskPlacement(answer, {}, 'task 2', 'S9', label))).toContain(
+      'the offer to Mine does not include S9',
+    )
+  })
+
+  test('placed tasks are launched with one action', () => {
+    expect(convertOfferAnswerToAction(answer, { 'task 1': 'S2' })).toEqual({
       do: 'accept',
       framework: 'Mine',
       launches: [{ task: 'task 1', agent: 'S2' }],
-      refuse_s: 5,
-    })
-    expect(convertOfferAnswerToAction(answer, draft({ refuse_s: 60 }))).toEqual({
-      do: 'decline',
-      framework: 'Mine',
-      refuse_s: 60,
     })
   })
 })

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import { useUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/draft.ts'
+import { useUnsentOfferAnswer } from '../../../../src/labs/mesos/answer/draftStore.ts'
 import { mesosLessons } from '../../../../src/labs/mesos/lessons.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
@@ -35,7 +35,7 @@ test.each([
   expect(tasks.map(({ state }) => state)).toEqual(Array(count).fill('finished'))
 })
 
-test('a waiting offer opens the answer sheet', async () => {
+test('a waiting offer opens the list of tasks to place', async () => {
   await trySuggestion('mesos-place-tasks')
-  expect(useUnsentOfferAnswer.getState().draft.framework).toBe('Hadoop')
+  expect(useUnsentOfferAnswer.getState().listedFramework).toBe('Hadoop')
 })

@@ -3,7 +3,7 @@ import { resultSnapshotOfFrame, valueAtResultPath } from '../../../../src/engine
 import { editQuorumSizes } from '../../../../src/labs/quorum/actions/editSizes.ts'
 import { withQuorumConfig } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { quorumLessons } from '../../../../src/labs/quorum/lessons.ts'
-import { isWorstCaseQuorumRun } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
+import { isQuorumSliderRun, rerunWithChosenQuorums } from '../../../../src/labs/quorum/sliders/sliderRun.ts'
 import { loadBuiltInScenario } from '../../../../src/store/loading/builtInScenarios.ts'
 import { editScenario } from '../../../../src/store/session/editScenario.ts'
 import { mainSession } from '../../../../src/store/session/session.ts'
@@ -63,11 +63,20 @@ test('a slider run stays the worst case when its sizes change, but not when a po
   await openAtEnd('quorum-sliders')
   editQuorumSizes({ n: 5 })
   await recorded()
-  expect(isWorstCaseQuorumRun(opened())).toBe(true)
+  expect(isQuorumSliderRun(opened())).toBe(true)
   expect(fact('operations.2.outcome')).toBe('stale')
   editQuorumSizes({ n: 3 })
   await recorded()
   expect(opened().source.builtIn).toBe('quorum-sliders')
   editScenario('the read policy', (old) => withQuorumConfig(old, { read: 'writeBack' }))
-  expect(isWorstCaseQuorumRun(opened())).toBe(false)
+  expect(isQuorumSliderRun(opened())).toBe(false)
+})
+
+test('another write quorum is not mistaken for the built-in run, which drops a different message', async () => {
+  await openAtEnd('quorum-sliders')
+  rerunWithChosenQuorums({ write: [1, 2], read: [1, 2], lost: [] })
+  await recorded()
+  const { protocol, recording } = opened()
+  expect(resultSnapshotOfFrame(protocol, recording.frame(recording.length)).operations[1].acks).toEqual(['N2', 'N3'])
+  expect(isQuorumSliderRun(opened())).toBe(true)
 })

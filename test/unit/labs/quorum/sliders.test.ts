@@ -5,7 +5,7 @@ import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scen
 import { layOutQuorumPair, withSlidingOutlines } from '../../../../src/labs/quorum/layout/pairShapes.ts'
 import { replicaIndexToName } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import {
-  buildLeastQuorumOverlapScenario,
+  buildQuorumSliderScenario,
   lastStepOfInitialWrite,
 } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
@@ -30,7 +30,7 @@ const ALL_SIZES = upTo(MAX_REPLICAS_ON_SLIDER).flatMap(sizesFor)
 function expectDrawnCases(n: number) {
   const protocol = getLoadedProtocol('quorum')
   for (const sizes of sizesFor(n)) {
-    const scenario = buildLeastQuorumOverlapScenario(sizes)
+    const scenario = buildQuorumSliderScenario(sizes)
     const recording = recorded(protocol, scenario)
     const factsAt = (step: number) => resultSnapshotOfFrame(protocol, recording.frame(step))
     const valuesAt = (step: number) => Object.values(factsAt(step).replicas.k14).map(({ value }) => value)
@@ -62,7 +62,7 @@ describe('the simulation matches the case that is drawn', () => {
 })
 
 test('the built-in file is the generated scenario for N = 3, W = 2 and R = 2', () => {
-  const { config, network, actions, beats } = buildLeastQuorumOverlapScenario({ n: 3, w: 2, r: 2 })
+  const { config, network, actions, beats } = buildQuorumSliderScenario({ n: 3, w: 2, r: 2 })
   expect(publicScenario('quorum-sliders')).toMatchObject({ config, network, actions, beats })
 })
 

@@ -43,7 +43,10 @@ describe('the conclusion of an HDFS run', () => {
   })
 
   test.each([
-    [{ do: 'write', file: 'a.txt', bytes: 100 }, /^The write of a.txt succeeds, because .* in 2 blocks/],
+    [
+      { do: 'write', file: 'a.txt', bytes: 100 },
+      /^The write of a.txt succeeds, because .* into 2 blocks, and 3 datanodes acknowledged each block/,
+    ],
     [{ do: 'append', file: 'book.txt', bytes: 5 }, /^The append to book.txt succeeds, because .* offset 160/],
     [{ do: 'read', file: 'x.txt', offset: 0, length: 4 }, /^The read of x.txt fails, because x.txt does not exist/],
     [{ do: 'rebalance' }, /^The balancer moves 0 blocks, because .* already close to the mean/],

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { explain } from '../../../../src/index.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
-import { buildLeastQuorumOverlapScenario } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
+import { buildQuorumSliderScenario } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
   applyRandomFaults,
   changeLesson,
@@ -170,7 +170,7 @@ test('a repair after a failed comparison is credited to a later round', () => {
 })
 
 const moveSliders = (sizes, change = {}) => {
-  const { config, actions } = buildLeastQuorumOverlapScenario(sizes)
+  const { config, actions } = buildQuorumSliderScenario(sizes)
   return changeLesson('quorum-sliders', { edit: (file) => ({ ...file, config: { ...config, ...change }, actions }) })
 }
 

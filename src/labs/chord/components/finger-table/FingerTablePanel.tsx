@@ -1,5 +1,6 @@
-import type { CSSProperties, ReactNode } from 'react'
+import { type CSSProperties, Fragment, type ReactNode } from 'react'
 import { formatCount } from '../../../../engine/text/plural.ts'
+import { successorListOf } from '../../../../protocols/chord/state.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { jumpToStep } from '../../../../store/player/player.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -55,7 +56,8 @@ export function FingerTablePanel({
   onPoint,
   hasIntervals,
 }: FingerTablePanelProps) {
-  const { owner, stale } = view.table
+  const { owner, stale, usedSuccessor } = view.table
+  const state = frame.state(owner)
   const { canEdit, canInspect, canExplore } = usePermissions()
   const completion =
     canEdit && canInspect && canExplore && frame.revealsFuture
@@ -88,13 +90,24 @@ export function FingerTablePanel({
         {stale.size > 0 && ' (* stale)'}
       </h2>
       <FingerTable view={view} select={onPoint} layout={layout} frame={frame} />
+      {state && usedSuccessor !== undefined && (
+        <p className={`${styles.footer} ${styles.successors}`} data-successor-list>
+          Successor list:
+          {successorListOf(state).map((id, i) => (
+            <Fragment key={id}>
+              {i === 0 ? ' ' : ', '}
+              {id === usedSuccessor ? <b>{id} (hop 1)</b> : id}
+            </Fragment>
+          ))}
+        </p>
+      )}
       {notice ? (
         <div className={styles.footer}>{notice}</div>
       ) : distances && maxBars >= 2 ? (
         <DistanceChart distances={distances} maxBars={maxBars} />
       ) : (
         <>
-          {canExplore && isExplained && !distances && (
+          {canExplore && isExplained && !distances && !view.table.search && (
             <p className={styles.footer}>
               {stale.size > 0
                 ? `* Stale: a closer node has joined. Node ${owner} corrects this when it runs fix_fingers().`

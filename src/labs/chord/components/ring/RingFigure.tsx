@@ -5,6 +5,7 @@ import {
   curveSection,
   curveToSvgPath,
   ORIGIN_POINT,
+  type Point,
   rectCenter,
 } from '../../../../scene/graphics/geometry.ts'
 import { createDiamondSvgPath } from '../../../../scene/graphics/ringGeometry.ts'
@@ -42,6 +43,8 @@ interface RingFigureProps {
   running?: DhtId | undefined
   /** Content drawn on top of the key ranges, but below the keys, pointers and nodes. */
   beneath?: ReactNode
+  /** Drawn above the arrows, which must not take its drags, and below the nodes, whose clicks it must not take. */
+  keyHandle?: ReactNode
   /** Called with the fingers of the arrow under the pointer, or undefined when the pointer leaves the arrow. */
   onPointAtFingers?: ((range: FingerIndexRange | undefined) => void) | undefined
 }
@@ -55,6 +58,7 @@ export const RingFigure = memo(function RingFigure({
   chosen,
   running,
   beneath,
+  keyHandle,
   onPointAtFingers,
 }: RingFigureProps) {
   const { viewport, nodes, names, newcomer, pointers, fingers, keyTransfer, interval, measurements } = marks
@@ -71,11 +75,7 @@ export const RingFigure = memo(function RingFigure({
   return (
     <g className={styles.ring}>
       <Dial viewport={viewport} />
-      <g className={styles.arcs} transform={`translate(${layout.centre.x} ${layout.centre.y})`} strokeOpacity={0.55}>
-        {marks.arcs.map(({ owner, tone, path }) => (
-          <path key={`${owner} ${tone === 'moving'}`} {...ARC_PAINTS[tone]} d={path} />
-        ))}
-      </g>
+      <KeyRangeArcs arcs={marks.arcs} center={layout.centre} />
       {interval && <RingSector interval={interval} layout={layout} phase={sectorPhase} />}
       {beneath}
       {measurements && <RingMeasurementArcs measurements={measurements} layout={layout} />}
@@ -87,6 +87,7 @@ export const RingFigure = memo(function RingFigure({
       ))}
       <RingRoute route={marks.route} />
       <ComparedLookupPaths paths={marks.paths ?? []} textSize={sizes.smallText} />
+      {keyHandle}
       {drawKeys(false)}
       <RingReplicas {...marks} />
       {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
@@ -139,6 +140,16 @@ const ARC_PAINTS = {
   b: { fill: 'var(--band-b)' },
   selected: paintShape('key', 1.2),
   moving: { ...paintShape('key', 1.2), fill: 'url(#hatch-moving)' },
+}
+
+export function KeyRangeArcs({ arcs, center }: { arcs: ChordRingShapes['arcs']; center: Point }) {
+  return (
+    <g className={styles.arcs} transform={`translate(${center.x} ${center.y})`} strokeOpacity={0.55}>
+      {arcs.map(({ owner, tone, path }) => (
+        <path key={`${owner} ${tone === 'moving'}`} {...ARC_PAINTS[tone]} d={path} />
+      ))}
+    </g>
+  )
 }
 
 /** `size` is relative to a key that the step is not about. */

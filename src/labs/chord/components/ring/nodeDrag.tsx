@@ -1,19 +1,17 @@
 import { nodeInSentence, say } from '../../../../narration/sentence.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
-import { distance } from '../../../../scene/graphics/geometry.ts'
-import { ringIdAtPoint, ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
+import { ringPointAtId } from '../../../../scene/graphics/ringGeometry.ts'
 import { startDrag } from '../../../../store/dragStore.ts'
 import type { MenuItem } from '../../../../ui/menus/ContextMenu.tsx'
 import { DragPreviewLabel, DropTargetOutline } from '../../../../ui/stage/drag/DragGhost.tsx'
 import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
+import { findIdNearPoint, stepAlongRing } from '../../layout/gestureShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import { createActionsToChangeNodeId, findKeysReassignedByNodeMove, narrateNodeMove } from '../../model/nodeMove.ts'
 import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
 
 /** A node that is dragged further than this from the ring snaps back. */
 const SNAP_BACK_DISTANCE = 90
-/** An arrow key moves a node by one identifier, or by this many pixels if one identifier is too small to see. */
-const MIN_STEP_px = 4
 /**
  * While a node is dragged, at most this many of the keys that would move get an outline. The narration counts all keys.
  */
@@ -28,14 +26,11 @@ export function createRingNodeDragBehavior(
   id: DhtId,
 ): DragBehavior<DhtId> | undefined {
   if (snapshot.statuses[findRingNodeIndex(snapshot, id) ?? -1] !== 'member') return undefined
-  const { size, radius, centre } = layout
-  const step = Math.max(1, Math.floor((MIN_STEP_px * size) / (2 * Math.PI * radius)))
   return {
     title: `Move node ${id} along the ring`,
     start: id,
-    targetAt: ({ to }) =>
-      Math.abs(distance(to, centre) - radius) > SNAP_BACK_DISTANCE ? id : Math.round(ringIdAtPoint(layout, to)) % size,
-    adjacentTarget: (newId, direction) => (newId + direction * step + size) % size,
+    targetAt: ({ to }) => findIdNearPoint(layout, to, SNAP_BACK_DISTANCE) ?? id,
+    adjacentTarget: (newId, direction) => stepAlongRing(layout, newId, direction),
     preview(newId) {
       const tag = <DragPreviewLabel at={ringPointAtId(layout, newId)} text={String(newId)} height={38} />
       if (findRingNodeIndex(snapshot, newId) !== undefined) {
@@ -76,6 +71,8 @@ export function getMoveNodeMenuItems(shapes: ChordRingShapes, id: DhtId): MenuIt
     {
       label: 'Move along the ring',
       hint: 'Change the node’s identifier to see which keys would move. You can also drag the node.',
+      // The node leaves its old position, so a task that forbids leaving does not offer the move.
+      action: { do: 'leave', node: id },
       run: () => startDrag({ node: id }),
     },
   ]

@@ -7,6 +7,8 @@ import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { curveFromWordToPair, findOriginsOfPairs } from '../../layout/pairOrigins.ts'
 import { bodyOfJobBox, layOutTokensInBody, tokensOfEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
+import { GripDots } from '../../placing/GripDots.tsx'
+import { idOfMapTask } from '../../placing/movableTasks.ts'
 import {
   JobBox,
   type JobBoxHeading,
@@ -33,10 +35,20 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
     !layout.isMapOnly &&
     !layout.showsAllPhases &&
     (layout.focus === 'shuffle' || layout.focus === 'output')
+  const grip = drawing.movableTasks.includes(index) ? idOfMapTask(index) : undefined
   if (status === 'planned') {
-    const small = placeholderInCell(box)
+    const small = placeholderInCell(box, grip ? 128 : undefined)
     return (
-      <JobBox {...props} box={small} look="future" data-task={`m${index}`} data-standing={status}>
+      <JobBox
+        {...props}
+        box={small}
+        look={grip ? 'open' : 'future'}
+        data-task={`m${index}`}
+        data-standing={status}
+        data-node={grip}
+        data-grip={grip}
+      >
+        {grip && <GripDots x={small.x + 9} y={small.y + small.height / 2} />}
         <PlaceholderLabel box={small} text={`Map task ${index}`} />
       </JobBox>
     )
@@ -59,8 +71,10 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
       look={isSummary && look === 'open' ? 'folded' : look}
       data-task={`m${index}`}
       data-standing={status}
-      data-node={worker}
+      data-node={worker ?? grip}
+      data-grip={grip}
     >
+      {grip && <GripDots x={box.x + box.width - 7} y={box.y + box.height - 11} />}
       {label && (
         <FigureText
           x={body.x}
@@ -103,11 +117,14 @@ function describeRepeatedTask({ again, attemptNumber }: MapTaskViewModel): strin
 }
 
 export function headingOfMapTask(map: MapTaskViewModel, { hosts, layout }: JobFigureAtStep): JobBoxHeading {
-  const { read } = hosts[map.index] ?? {}
+  const { read, placement } = hosts[map.index] ?? {}
   const { top, left } = layout.workerLabels.map
   const notes = notesAboutWorkers(map, map.backup, top + left > 0)
   if (read && layout.focus !== 'shuffle' && notes.every(({ tone }) => tone === 'faint'))
     notes.push({ text: `${read} read`, shortText: read, tone: 'faint' })
+  const choice = placement?.byUser?.masterChoice
+  if (choice && choice !== map.worker && top === 0)
+    notes.push({ text: `master’s choice: ${choice}`, shortText: `master: ${choice}`, tone: 'faint' })
   return {
     names: [`Map task ${map.index}`, `Map ${map.index}`],
     notes,

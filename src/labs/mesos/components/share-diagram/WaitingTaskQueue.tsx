@@ -15,6 +15,7 @@ import { getFrameworkTone } from '../../model/frameworkStyle.ts'
 import { formatResourcesInWords } from '../../text.ts'
 import { MesosBareNode, MesosTaskChip, PATH_AHEAD } from '../figureParts.tsx'
 import styles from '../MesosFigure.module.css'
+import { MesosHandle } from '../MesosHandles.tsx'
 
 /** Draws a framework's name, the demand of its tasks, and its waiting tasks. */
 export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagram: DominantShareDiagramLayout }) {
@@ -39,6 +40,7 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
   const blank = Math.max(0, Math.min(titleY - 12, head.y) - box.y)
   const needs = demand && formatResourcesInWords(demand)
   const demands = needs ? [`Each task needs ${needs.replace(/, (?!.*, )/, ' and ')}.`, `${needs} per task`, needs] : []
+  const demandText = firstTextThatFits(demands, titleWidth - indent, size)
   const arrow = slot && !decline && chips.length > 0 && layOutArrowToSlot(head, slot, diagram.area, size)
   return (
     <>
@@ -76,6 +78,14 @@ export function WaitingTaskQueue({ row, diagram }: { row: ShareDiagramRow; diagr
             isSolid={(slot || decline) && i === 0}
           />
         ))}
+        {demandText && status !== 'down' && (
+          <MesosHandle
+            node={name}
+            tasks={framework.taskNames}
+            box={{ x: box.x + indent - 4, y: titleY - 13, width: estimateTextWidth(demandText, size) + 8, height: 26 }}
+            isUnderlined
+          />
+        )}
       </MesosBareNode>
       {decline && bar && (
         <FigureText

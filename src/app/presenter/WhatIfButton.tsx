@@ -1,36 +1,49 @@
-import { Settings2, Undo2 } from 'lucide-react'
+import { GitBranch, Undo2 } from 'lucide-react'
 import { use, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice } from '../../store/notices.ts'
+import { useIsQuestionOpen } from '../../store/presentedStop.ts'
 import { useSession } from '../../store/session/session.ts'
 import { mainView, useView } from '../../store/view.ts'
 import { useIsChangingSettings } from '../../ui/page/useScreenToggles.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
+import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { isInLecture, useLecture } from '../lecture/lectureStore.ts'
 import { LabContext } from '../run-page/labContext.ts'
-import styles from './PresenterSettings.module.css'
 import { presenterSettings } from './presenterMode.ts'
 import { discardSettingChanges, openPresenterSettings } from './settingChanges.ts'
+import styles from './WhatIfButton.module.css'
+import { WhatIfList } from './WhatIfList.tsx'
 
-/** The footer's Settings button, if the screen has settings. A challenge fixes them, and Predict needs the footer. */
-export function PresenterSettings({ buttonClass }: { buttonClass: string | undefined }) {
+/** The footer's "What if…" button. A challenge fixes the settings, and Predict needs the footer. */
+export function WhatIfButton() {
   const isChallenge = useSession(({ opened }) => opened?.scenario.goal !== undefined)
-  const hasSettings = useView(({ page, revealsFuture }) => (page ? page.kind === 'lab' : revealsFuture && !isChallenge))
-  return hasSettings && <SettingsAndButton buttonClass={buttonClass} />
+  const canChange = useView(({ page, revealsFuture }) => (page ? page.kind === 'lab' : revealsFuture && !isChallenge))
+  const isQuestion = useIsQuestionOpen()
+  const isExporting = useImageCaptureStatus(({ isCapturing }) => isCapturing)
+  if (!canChange || isExporting) return null
+  if (!isQuestion) return <ButtonOrList />
+  // A change could give away the answer. The button keeps its place, so that the arrows stay under the pointer.
+  return (
+    <button type="button" className={styles.button} title="Reveal the answer first" disabled>
+      <GitBranch />
+      What if…
+    </button>
+  )
 }
 
-/** A run's main settings take the place of the footer's caption, so the figure keeps its size. A page shows its own. */
-function SettingsAndButton({ buttonClass }: { buttonClass: string | undefined }) {
+/** For a run, the button opens the list. Any other page shows its own settings. */
+function ButtonOrList() {
   const views = use(LabContext)?.views
   const isOpen = useIsChangingSettings()
   const isLecture = useLecture(isInLecture)
-  const group = useRef<HTMLDivElement>(null)
+  const list = useRef<HTMLElement>(null)
   useEffect(() => {
     presenterSettings.toggle = () => {
       if (mainView.getState().isChangingSettings) return void discardSettingChanges()
       flushSync(openPresenterSettings)
-      group.current?.focus()
-      if (group.current || hasVisibleControlOnPage()) return
+      list.current?.focus()
+      if (list.current || hasVisibleControlOnPage()) return
       discardSettingChanges()
       showInfoNotice('This screen has no settings', [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
     }
@@ -41,26 +54,19 @@ function SettingsAndButton({ buttonClass }: { buttonClass: string | undefined })
       presenterSettings.toggle = undefined
     }
   }, [])
-  const label = isOpen ? (isLecture ? 'Back to the lecture' : 'Reset and close') : 'Change a setting'
-  return (
-    <>
-      {isOpen && views && (
-        <div ref={group} className={styles.settings} role="group" aria-label="Settings" tabIndex={-1}>
-          {views.QuickSettings && <views.QuickSettings />}
-          <views.Parameters />
-        </div>
-      )}
-      <button
-        type="button"
-        className={isOpen ? styles.back : buttonClass}
-        aria-label={label}
-        title={`${label} (E)`}
-        onClick={() => presenterSettings.toggle?.()}
-      >
-        {isOpen ? <Undo2 /> : <Settings2 />}
-        {isOpen && <span>{label}</span>}
-      </button>
-    </>
+  const label = isOpen ? (isLecture ? 'Back to the lecture' : 'Reset and close') : 'What if…'
+  const button = (
+    <button type="button" className={styles.button} title={`${label} (E)`} onClick={() => presenterSettings.toggle?.()}>
+      {isOpen ? <Undo2 /> : <GitBranch />}
+      {label}
+    </button>
+  )
+  return isOpen && views ? (
+    <WhatIfList ref={list} views={views}>
+      {button}
+    </WhatIfList>
+  ) : (
+    button
   )
 }
 

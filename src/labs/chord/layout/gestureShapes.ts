@@ -1,0 +1,119 @@
+import type { ChordConfig } from '../../../protocols/chord/config.ts'
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { distance, type Point, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { type RingLayout, ringIdAtPoint, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import type { LookupPreview } from '../model/lookupPreview.ts'
+import type { ChordFrame } from '../typedRun.ts'
+import { type CaptionOptions, placeRingCaptions, type RingCaption, samplePointsOnCurve } from './captionPlacement.ts'
+import { placeKeyBesideNodes } from './keyShapes.ts'
+import { layOutLookupRoute } from './lookupRouteShapes.ts'
+import { labelHop, layOutRingCaptions, listNodeObstacles, MAX_CAPTIONS_OF_A_KIND } from './ringCaptions.ts'
+import type { ChordRingShapes } from './ringShapes.ts'
+
+export const KEY_HANDLE_RADIUS = 19
+export const GHOST_NODE_RADIUS = 18
+/** An arrow key moves an item by one identifier, or by this many pixels if one identifier is too small to see. */
+const MIN_STEP_px = 4
+
+/** Returns the identifier in the direction of a point, or undefined if the point is further than `reach` from the ring. */
+export const findIdNearPoint = (layout: RingLayout, point: Point, reach: number): DhtId | undefined =>
+  Math.abs(distance(point, layout.centre) - layout.radius) > reach
+    ? undefined
+    : Math.round(ringIdAtPoint(layout, point)) % layout.size
+
+/** Returns the identifier that an arrow key leads to. */
+export function stepAlongRing({ size, radius }: RingLayout, id: DhtId, direction: -1 | 1): DhtId {
+  const step = Math.max(1, Math.floor((MIN_STEP_px * size) / (2 * Math.PI * radius)))
+  return (id + direction * step + size) % size
+}
+
+/** Removes the marks of the current step, which would be mistaken for the route of a dragged key. */
+export const withoutStepMarks = (
+  { viewport, nodes, names, arcs, keys }: ChordRingShapes,
+  from: DhtId | undefined,
+): ChordRingShapes => ({
+  viewport,
+  nodes: nodes.map((node) => ({ ...node, active: node.id === from, selected: false })),
+  names,
+  arcs: arcs.filter(({ tone }) => tone !== 'selected'),
+  keys: keys.filter(({ tone }) => tone === 'plain' || tone === 'faint'),
+  route: [],
+  pointers: [],
+  fingers: [],
+  messages: [],
+})
+
+const nameKey = (key: DhtId) => ({ text: `key ${key}`, tone: 'key' }) as const
+
+const captionBeside = (at: Point, radius: number, content: Pick<RingCaption, 'text' | 'heading' | 'tone'>) =>
+  [false, true].map((isInward) => ({ ...content, anchors: [at], gap: radius + 6, isInward }))
+
+/** Places one more caption where it covers none of the figure's marks. The result is empty if there is no such place. */
+function placeExtraCaption(shapes: ChordRingShapes, options: CaptionOptions): RingCaption[] {
+  const rects = [...listNodeObstacles(shapes), ...(shapes.captions ?? []).map(({ rect }) => padRect(rect, 2))]
+  const lines = [
+    ...[...shapes.pointers, ...(shapes.paths ?? [])].map(({ points }) => points),
+    ...[...shapes.route, ...shapes.fingers].map(({ curve }) => samplePointsOnCurve(curve)),
+  ]
+  return placeRingCaptions(shapes.viewport.layout, [options], { rects, lines })
+}
+
+/** Lays out the handle of a key. If the step marks that key already, the handle lies around that mark. */
+export function layOutKeyHandle(shapes: ChordRingShapes, key: DhtId, hasHint: boolean) {
+  const at = placeKeyBesideNodes(shapes.viewport.layout, shapes.nodes, key)
+  const isNamed = shapes.keys.some((shape) => shape.key === key && shape.tone === 'target')
+  const name = nameKey(key)
+  const hint = { text: 'Drag it along the ring', heading: name.text, tone: 'key' } as const
+  const contents = isNamed
+    ? ['Drag the key along the ring', 'Drag the key'].map((text) => ({ text, tone: 'muted' }) as const)
+    : [hint, { ...name, heading: 'Drag' }, name]
+  const options = contents
+    .flatMap((content) => captionBeside(at, KEY_HANDLE_RADIUS, content))
+    // The arcs that measure distances fill the space outside the ring.
+    .filter(({ isInward }) => isInward || !shapes.measurements)
+    // A short caption outside the ring is closer to the key than a long one inside.
+    .sort((a, b) => Number(a.isInward) - Number(b.isInward))
+  return { key, at, captions: hasHint ? placeExtraCaption(shapes, options) : [] }
+}
+
+export type KeyHandleShape = ReturnType<typeof layOutKeyHandle>
+
+/** Labels the hops of a finished lookup and its starting node. */
+export function withLookupCaptions(shapes: ChordRingShapes, { from }: LookupPreview): ChordRingShapes {
+  const labeled = { ...shapes, captions: layOutRingCaptions(shapes) }
+  const start = shapes.nodes.find(({ id }) => id === from)
+  if (start === undefined) return labeled
+  const options = captionBeside(start.at, start.radius, { text: 'starts the lookup', tone: 'muted' })
+  return { ...labeled, captions: [...labeled.captions, ...placeExtraCaption(labeled, options)] }
+}
+
+/** Lays out a node that a click would add. Its caption may cover other marks, because it appears only briefly. */
+export function layOutGhostNode({ viewport: { layout } }: ChordRingShapes, id: DhtId, text: string) {
+  const at = ringPointAtId(layout, id)
+  const options = captionBeside(at, GHOST_NODE_RADIUS, { text, tone: 'joining' })
+  const captions = placeRingCaptions(layout, [options], { rects: [], lines: [] })
+  return { at, captions: captions.map((caption) => ({ ...caption, isOnLine: true })) }
+}
+
+/** Lays out a dragged key and the route of its lookup. */
+export function layOutLookupPreview(
+  shapes: ChordRingShapes,
+  frame: ChordFrame,
+  lookup: LookupPreview,
+  mode: ChordConfig['mode'],
+) {
+  const { layout } = shapes.viewport
+  const at = placeKeyBesideNodes(layout, shapes.nodes, lookup.key)
+  const route = layOutLookupRoute(shapes, frame, lookup, mode)
+  const hops =
+    route.length > MAX_CAPTIONS_OF_A_KIND ? [] : route.map((hop) => ({ ...hop, line: samplePointsOnCurve(hop.curve) }))
+  const captions = placeRingCaptions(
+    layout,
+    [captionBeside(at, KEY_HANDLE_RADIUS, nameKey(lookup.key)), ...hops.toReversed().map((hop) => labelHop(hop, true))],
+    {
+      rects: [...listNodeObstacles(shapes), rectCenteredAt(at, 2 * KEY_HANDLE_RADIUS)],
+      lines: hops.map(({ line }) => line),
+    },
+  )
+  return { at, route, captions }
+}
