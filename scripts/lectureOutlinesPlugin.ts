@@ -5,15 +5,12 @@ import { estimateStudyMinutes } from '../src/engine/lecture/studyTime.ts'
 import { withKinds } from '../src/loading/screenKinds.ts'
 import { describeSlidesOfLessons } from './lessonSlides.ts'
 
-/** The fields that each module leaves out. Only the palette's search reads a stop's question, slides and figures. */
-const OMITTED_FIELDS = new Map([
-  ['virtual:lecture-outlines', ['beats', 'question', 'slides', 'figures']],
-  ['virtual:searchable-lecture-outlines', ['beats']],
-])
+const OUTLINES_ID = 'virtual:lecture-outlines'
+const OMITTED_FIELDS = ['beats', 'question', 'slides', 'figures']
 const LESSON_SLIDES_ID = 'virtual:lesson-slides'
 const FOLDER = 'public/lectures'
 
-const readLectures = (): LectureFile[] =>
+export const readLectures = (): LectureFile[] =>
   readdirSync(FOLDER)
     .filter((file) => file.endsWith('.json'))
     .sort()
@@ -24,12 +21,11 @@ const readLectures = (): LectureFile[] =>
 export function lectureOutlinesPlugin(): Plugin {
   return {
     name: 'lecture-outlines',
-    resolveId: (id) => (OMITTED_FIELDS.has(id) || id === LESSON_SLIDES_ID ? `\0${id}` : undefined),
+    resolveId: (id) => (id === OUTLINES_ID || id === LESSON_SLIDES_ID ? `\0${id}` : undefined),
     load(id) {
       if (id === `\0${LESSON_SLIDES_ID}`)
         return `export default ${JSON.stringify(describeSlidesOfLessons(readLectures()))}`
-      const omitted = id.startsWith('\0') ? OMITTED_FIELDS.get(id.slice(1)) : undefined
-      if (omitted === undefined) return undefined
+      if (id !== `\0${OUTLINES_ID}`) return undefined
       const outlines = readLectures().map((lecture) => ({
         ...lecture,
         minutes: estimateStudyMinutes(
@@ -39,7 +35,7 @@ export function lectureOutlinesPlugin(): Plugin {
         ),
       }))
       const isLarge = (key: string, value: unknown) =>
-        omitted.includes(key) || (key === 'scenario' && typeof value === 'object')
+        OMITTED_FIELDS.includes(key) || (key === 'scenario' && typeof value === 'object')
       return `export default ${JSON.stringify(outlines, (key, value) => (isLarge(key, value) ? undefined : value))}`
     },
   }

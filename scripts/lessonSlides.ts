@@ -2,9 +2,9 @@ import type { LectureFile } from '../src/engine/lecture/lectureSchema.ts'
 import { compareNumbers, createArray, distinctItems } from '../src/engine/text/collections.ts'
 
 /** Matches "slide 3", "slides 4 and 5" and "slides 15 to 28", but not a description such as "after slide 60". */
-const NUMBERED_SLIDES = /^slides? \d+(?:(?:, | and | to )\d+)*$/
+export const NUMBERED_SLIDES = /^slides? \d+(?:(?:, | and | to )\d+)*$/
 
-const listSlideNumbers = (slides: string): number[] =>
+export const listSlideNumbers = (slides: string): number[] =>
   [...slides.matchAll(/(\d+)(?: to (\d+))?/g)].flatMap(([, first, last = first]) =>
     createArray(Number(last) - Number(first) + 1, (i) => Number(first) + i),
   )

@@ -4,6 +4,7 @@ import { katexFontsPlugin } from './katexFontsPlugin.ts'
 import { lectureOutlinesPlugin } from './lectureOutlinesPlugin.ts'
 import { packageVersionPlugin } from './packageVersionPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
+import { searchIndexPlugin } from './search/plugin.ts'
 import { thumbnailsPlugin } from './thumbnailsPlugin.ts'
 
 /** The plugins that the app's source needs, in the site and in the single file. */
@@ -13,5 +14,6 @@ export const sourcePlugins = (): Plugin[] => [
   scenarioTextsPlugin(),
   thumbnailsPlugin(),
   lectureOutlinesPlugin(),
+  searchIndexPlugin(),
   packageVersionPlugin(),
 ]

@@ -20,7 +20,7 @@ export interface Article {
 const ALLOWED_HTML = /<br>|<!--(?!-?>)(?:(?!--!?>).)*-->/gs
 
 /** The anchor that GitHub gives a heading, so that the same link works in the repository and in the manual. */
-function anchorOf(text: string, earlier: readonly Heading[]): string {
+export function anchorOf(text: string, earlier: readonly Heading[]): string {
   const base = text
     .toLowerCase()
     .replace(/[^\p{L}\p{M}\p{N} _-]/gu, '')

@@ -23,6 +23,7 @@ import { useFullScreenSync } from './presenter/presenterMode.ts'
 import { FileDropZone } from './routing/FileDropZone.tsx'
 import { useUrlSync } from './routing/links.ts'
 import { usePageTitle } from './routing/usePageTitle.ts'
+import { BackToLectureButton } from './search/BackToLectureButton.tsx'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
 import { LoadingIndicator } from './shell/LoadingIndicator.tsx'
 import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
@@ -169,10 +170,7 @@ function AppShell() {
       {!isAppCopyIframe && !isStudying && <TourOverlay />}
       <FileDropZone />
       <KeyboardShortcuts />
-      <CommandPalette
-        labs={LABS}
-        commands={views && [...createPaneCommands(panes ?? views.panes), ...(views.commands ?? [])]}
-      />
+      <CommandPalette commands={views && [...createPaneCommands(panes ?? views.panes), ...(views.commands ?? [])]} />
       <Suspense>
         {dialog !== undefined && COMMON_DIALOG_NAMES.includes(dialog) && (
           <CommonDialogs legend={views ? (layer?.views ?? views).legend : []} />
@@ -181,6 +179,7 @@ function AppShell() {
         {dialog === 'export-lecture' && <LectureExportDialog />}
         {dialog === 'export-problems' && <ProblemExportDialog />}
       </Suspense>
+      <BackToLectureButton />
       <BlankScreen />
     </div>
   )

@@ -1,94 +1,108 @@
-import { CommandEmpty, CommandGroup, CommandInput, CommandItem, CommandList, CommandRoot } from 'cmdk'
+import { CommandGroup, CommandInput, CommandItem, CommandList, CommandRoot } from 'cmdk'
 import { Search } from 'lucide-react'
-import { useEffect, useLayoutEffect, useRef, useState } from 'react'
-import { distinctItems, typedObjectKeys } from '../../engine/text/collections.ts'
-import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
-import { FinishedLessonTick } from '../progress/FinishedLessonTick.tsx'
+import { useEffect, useMemo, useRef, useState } from 'react'
+import { typedObjectKeys } from '../../engine/text/collections.ts'
+import type { LabCommand } from '../../labs/lab.ts'
+import { formatTopicPath } from '../../labs/topics.ts'
+import { useCurrentTopic } from '../header/useCurrentTopic.ts'
+import { hasSeenBuiltInQuestion } from '../progress/studyProgress.ts'
+import { createSearch, type EntryResult } from '../search/createSearch.ts'
+import { openSearchTarget } from '../search/openSearchTarget.ts'
+import { SEARCH_PROMPT } from '../search/SearchBox.tsx'
+import { SearchResult } from '../search/SearchResult.tsx'
 import type { AppCommand } from './appCommand.ts'
 import styles from './CommandPalette.module.css'
-import { COMMAND_GROUP_LABELS, type CommandGroup as GroupName } from './commandGroups.ts'
+import { COMMAND_GROUP_LABELS } from './commandGroups.ts'
 import { KeyCaps } from './KeyCaps.tsx'
 import { listKeysOfCommand } from './keyEvents.ts'
-import { listCommands } from './listCommands.ts'
-import { searchCommands } from './searchCommands.ts'
+import { createGoToStepCommand, listCommands } from './listCommands.ts'
 
 export interface CommandPaletteListProps {
-  readonly labs: readonly LabWithContents[]
   readonly labCommands: readonly LabCommand[] | undefined
-  /** Called when the user chooses a command. */
+  readonly typed: string
+  onType(text: string): void
+  /** Called when the user chooses a result. */
   onDone(): void
 }
 
-/** The content of the command palette: a search field and the matching commands, in groups. */
-export function CommandPaletteList({ labs, labCommands, onDone }: CommandPaletteListProps) {
-  const [query, setQuery] = useState('')
+const STEP_NUMBER = /^\d{1,9}$/
+
+/** The content of the search: a text field, and its results. Without a query, it lists the commands of the page. */
+export function CommandPaletteList({ labCommands, typed, onType, onDone }: CommandPaletteListProps) {
   const input = useRef<HTMLInputElement>(null)
   // `autoFocus` would have no effect, because it runs before the dialog is shown.
   useEffect(() => input.current?.focus(), [])
-  // The closed menus render their entries together with this list, so the entries can be read only afterward.
-  const [commands, setCommands] = useState<readonly AppCommand[]>([])
-  useLayoutEffect(
-    // oxlint-disable-next-line react/set-state-in-effect -- the commands are read from the DOM
-    () => setCommands(listCommands(labs, labCommands).filter(({ id }) => id !== 'palette')),
-    [labs, labCommands],
+  const [commands] = useState(() => listCommands(labCommands).filter(({ id }) => id !== 'palette'))
+  const currentTopic = useCurrentTopic()?.id
+  const search = useMemo(
+    () => createSearch({ commands, currentTopic, hasSeenQuestion: hasSeenBuiltInQuestion }),
+    [commands, currentTopic],
   )
-  const found = searchCommands(commands, query)
-  const groups = orderGroups(found, query)
+  const query = typed.trim()
+  const { results, nearestTopics } = useMemo(() => search(typed), [search, typed])
+  const goToStep = STEP_NUMBER.test(query) ? createGoToStepCommand(Number(query)) : undefined
+  const found = goToStep?.enabled() ? [goToStep, ...results] : results
 
-  const choose = (command: AppCommand) => {
-    // Close the palette first, so that the focus is back on the page before the command moves it.
+  const choose = (run: () => void) => () => {
+    // Close the search first, so that the focus is back on the page before the command moves it.
     onDone()
-    command.run()
+    run()
   }
+  const renderResult = (result: EntryResult | AppCommand) => {
+    const id = 'entry' in result ? JSON.stringify(result.entry.target) : result.id
+    const run = 'entry' in result ? () => openSearchTarget(result.target) : result.run
+    return (
+      <CommandItem key={id} value={id} className={styles.item} onSelect={choose(run)}>
+        {'entry' in result ? (
+          <SearchResult {...result} />
+        ) : (
+          <>
+            <span>{result.title}</span>
+            <KeyCaps keys={listKeysOfCommand(result)} />
+          </>
+        )}
+      </CommandItem>
+    )
+  }
+  const groups = Map.groupBy(commands, ({ group }) => group)
 
   return (
-    // Disable cmdk's filter, because it reorders DOM nodes that React manages. `searchCommands` filters instead.
-    <CommandRoot label="Commands" className={styles.root} shouldFilter={false} vimBindings={false} loop>
+    // Disable cmdk's filter, because it reorders DOM nodes that React manages.
+    <CommandRoot label="Search" className={styles.root} shouldFilter={false} vimBindings={false} loop>
       <div className={styles.field}>
         <Search size={18} />
         <CommandInput
           ref={input}
           className={styles.input}
-          placeholder="Search pages, actions and layers, or type a step number"
-          value={query}
-          onValueChange={setQuery}
+          placeholder={SEARCH_PROMPT}
+          value={typed}
+          onValueChange={onType}
         />
       </div>
-      <CommandList className={styles.list} label="Commands">
-        <CommandEmpty className={styles.empty}>{formatNoResults(query)}</CommandEmpty>
-        {groups.map((group) => (
-          <CommandGroup key={group} heading={COMMAND_GROUP_LABELS[group]} className={styles.group}>
-            {found
-              .filter((command) => command.group === group)
-              .map((command) => (
-                <CommandItem
-                  key={command.id}
-                  value={command.id}
-                  className={styles.item}
-                  onSelect={() => choose(command)}
-                >
-                  <span>
-                    {command.title}
-                    {command.lesson && <FinishedLessonTick name={command.lesson} />}
-                  </span>
-                  <KeyCaps keys={listKeysOfCommand(command)} />
-                </CommandItem>
-              ))}
+      <p role="status" className={styles.empty}>
+        {query !== '' && found.length === 0 ? `Nothing matches “${query}”.` : ''}
+      </p>
+      <CommandList className={styles.list} label="Results">
+        {query === '' ? (
+          typedObjectKeys(COMMAND_GROUP_LABELS)
+            .filter((group) => groups.has(group))
+            .map((group) => (
+              <CommandGroup key={group} heading={COMMAND_GROUP_LABELS[group]} className={styles.group}>
+                {groups.get(group)?.map(renderResult)}
+              </CommandGroup>
+            ))
+        ) : found.length > 0 ? (
+          found.map(renderResult)
+        ) : (
+          <CommandGroup heading="Try a topic" className={styles.group}>
+            {nearestTopics.map((topic) => {
+              const target = { path: formatTopicPath(topic) }
+              const entry = { kind: 'topic', topic: undefined, title: topic.title, target, passages: [] } as const
+              return renderResult({ entry, target, sentence: topic.description, words: [] })
+            })}
           </CommandGroup>
-        ))}
+        )}
       </CommandList>
     </CommandRoot>
   )
-}
-
-const GROUP_ORDER = typedObjectKeys(COMMAND_GROUP_LABELS)
-
-/** Returns the command groups in their default order or, during a search, ordered by their best match. */
-function orderGroups(commands: readonly AppCommand[], query: string): readonly GroupName[] {
-  const groups = distinctItems(commands.map(({ group }) => group))
-  return query.trim() === '' ? GROUP_ORDER.filter((group) => groups.includes(group)) : groups
-}
-
-function formatNoResults(query: string): string {
-  return /^\s*\d+\s*$/.test(query) ? `This run has no step ${query.trim()}.` : `No command matches “${query.trim()}”.`
 }

@@ -14,8 +14,6 @@ export interface AppCommand {
   readonly keys: readonly string[]
   /** Search terms in addition to the title. */
   readonly keywords?: string
-  /** The built-in scenario that the command opens. */
-  readonly lesson?: string
   /** Whether the command repeats while its key is held down. */
   readonly repeats?: boolean | (() => boolean)
   run(): void

@@ -20,6 +20,7 @@ import {
   togglePresenterMode,
 } from '../presenter/presenterMode.ts'
 import { isNavigationPending } from '../routing/pendingNavigation.ts'
+import { returnFromLectureDetour, useLectureDetour } from '../search/lectureDetour.ts'
 import { endTour, isTourActive } from '../tour/tourStore.ts'
 import {
   type AppCommand,
@@ -155,7 +156,13 @@ export const commandsWithShortcuts: readonly AppCommand[] = [
       run: () => camera().follow(!camera().following),
       enabled: canZoom,
     },
-    palette: { title: 'Search commands', keys: ['Mod+k', '/'], run: createDialogOpener('palette') },
+    palette: { title: 'Search', keys: ['Mod+k', '/'], run: createDialogOpener('palette') },
+    'back-to-lecture': {
+      title: 'Return from a search result to the lecture',
+      keys: ['Backspace'],
+      run: returnFromLectureDetour,
+      enabled: () => useLectureDetour.getState() !== undefined,
+    },
     help: { title: 'Shortcuts and legend', keys: ['?'], run: createDialogOpener('help') },
   }),
 ]

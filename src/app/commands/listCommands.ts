@@ -1,9 +1,8 @@
 import { indexItemsBy } from '../../engine/text/collections.ts'
-import { COURSE_TOPICS } from '../../labs/catalog.ts'
-import type { LabCommand, LabWithContents } from '../../labs/lab.ts'
-import { listOfferedScenarios } from '../../labs/offeredScenarios.ts'
-import { CORE_TOPICS, findCourseTopic, findExercisePage, formatTopicPath } from '../../labs/topics.ts'
-import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
+import type { LabCommand } from '../../labs/lab.ts'
+import { LABS } from '../../labs/registry.ts'
+import { CORE_TOPICS, formatTopicPath } from '../../labs/topics.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { listSearchableCommands } from '../../store/searchableCommands.ts'
@@ -16,7 +15,6 @@ import { listLectureEditorCommands } from '../lecture/editor/draftCommands.ts'
 import { ADD_KEY_STEPS_TO_LECTURE_COMMAND, ADD_TO_LECTURE_COMMAND } from '../lecture/editor/editorCommands.ts'
 import { lectureCommands } from '../lecture/lectureCommands.ts'
 import { downloadScenario } from '../routing/downloadScenario.ts'
-import { openBuiltInScenario, openLabPage } from '../routing/links.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { openFilePicker } from '../routing/scenarioFiles.ts'
@@ -97,14 +95,13 @@ const createPageCommand = (title: string, path: string, keywords: string) =>
   defineCommand('topics', `page${path.replaceAll('/', '-')}`, { title, keywords, run: () => navigateToPath(path) })
 
 const topicCommands = [
-  ...COURSE_TOPICS.map((topic) => createPageCommand(topic.title, formatTopicPath(topic), topic.description)),
   ...CORE_TOPICS.map((topic) =>
     createPageCommand(`${topic.title}: one-page summary`, `${formatTopicPath(topic)}/summary`, 'print sheet'),
   ),
   createPageCommand('Teach', '/teach', 'instructors lectures present'),
   createPageCommand('Practice', '/practice', 'problems exercises quiz'),
   createPageCommand('Mock exam', '/practice/exam', 'practice test'),
-  ...PROBLEM_TYPES.map(({ id, topic, title }) => createPageCommand(`Practice: ${title}`, `/practice/${id}`, topic)),
+  createPageCommand('Grade hand-ins', '/grade', 'assignment results class'),
   ...Object.entries(OWN_CODE_TOOLS).map(([id, { title, note, open }]) =>
     defineCommand('topics', `own-code-${id}`, { title, keywords: note, run: open }),
   ),
@@ -128,10 +125,7 @@ function listCommandsOfFigure(known: readonly AppCommand[]): AppCommand[] {
  *
  * @param labCommands the commands of the current lab.
  */
-export function listCommands(
-  labs: readonly LabWithContents[],
-  labCommands: readonly LabCommand[] = [],
-): readonly AppCommand[] {
+export function listCommands(labCommands: readonly LabCommand[] = []): readonly AppCommand[] {
   const run = getActiveRun()
   const commands = [
     ...commandsWithShortcuts,
@@ -142,7 +136,7 @@ export function listCommands(
     ...listLectureEditorCommands().map(({ id, label, run }) =>
       defineCommand('lectures', id, { title: label, keywords: 'editor draft', run }),
     ),
-    ...labs.flatMap(createOpenCommands),
+    ...newScenarioCommands,
     ...otherCommands,
   ].filter((command) => command.enabled())
   return [...commands, ...listCommandsOfFigure(commands)]
@@ -157,33 +151,13 @@ export function createGoToStepCommand(step: number): AppCommand {
   })
 }
 
-function createOpenCommands(lab: LabWithContents): AppCommand[] {
-  const openTitle = (name: string, title: string) => {
-    const topic = findCourseTopic(lab.id, name)?.title ?? lab.title
-    return title.startsWith(`${topic}:`) ? `Open ${title}` : `Open ${topic}: ${title}`
-  }
-  const open = listOfferedScenarios(lab).map(({ name, title, keywords = '', group = '' }) =>
-    defineCommand(name.startsWith(`${lab.id}-challenge-`) ? 'challenges' : 'scenarios', `open-${lab.id}-${name}`, {
-      title: openTitle(name, title),
-      keywords: `${group} ${keywords}`,
-      lesson: name,
-      run: () => openBuiltInScenario(lab.id, name),
-    }),
-  )
-  const pages = lab.pages.map(({ id, title, hint }) =>
-    defineCommand('scenarios', `page-${lab.id}-${id}`, {
-      title: openTitle(id, title),
-      keywords: findExercisePage(lab.id, id) ? `${hint} enter your own homework problem` : hint,
-      run: () => openLabPage(lab.id, id),
-    }),
-  )
-  const newScenarioCommand = defineCommand('scenarios', `new-${lab.id}`, {
+const newScenarioCommands = LABS.map((lab) =>
+  defineCommand('scenarios', `new-${lab.id}`, {
     title: `New scenario: ${lab.title}`,
     keywords: 'blank create',
-    run: () => void openNewScenario(lab),
-  })
-  return [...open, ...pages, newScenarioCommand]
-}
+    run: () => void lab.loadContents().then(openNewScenario, () => showLoadErrorNotice('the lab')),
+  }),
+)
 
 /** Returns one command per branch, labeled as in the branch picker: "Branch 2: after step 8: crash 58". */
 function branchCommands({ tree, branch: current, protocol, recording }: LoadedRun): AppCommand[] {

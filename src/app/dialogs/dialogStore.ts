@@ -18,6 +18,8 @@ export type DialogName =
 
 interface DialogState {
   readonly open: DialogName | undefined
+  /** The entry at which the glossary opens. */
+  readonly glossaryTerm?: string | undefined
   show: (name: DialogName) => void
   close: () => void
 }
@@ -28,7 +30,7 @@ export const useDialogs = create<DialogState>()((set) => ({
     // Pause playback, because the dialog hides the run.
     pausePlayback()
     useIsSearchOpen.setState(open === 'palette', true)
-    set({ open })
+    set({ open, glossaryTerm: undefined })
   },
   close: () => {
     useIsSearchOpen.setState(false, true)
@@ -38,3 +40,8 @@ export const useDialogs = create<DialogState>()((set) => ({
 
 /** Returns a callback that opens a dialog, for a command or a menu item. */
 export const createDialogOpener = (name: DialogName) => () => useDialogs.getState().show(name)
+
+export function showGlossaryTerm(glossaryTerm: string): void {
+  useDialogs.getState().show('glossary')
+  useDialogs.setState({ glossaryTerm })
+}

@@ -14,6 +14,7 @@ import { useMenuLibrary } from '../../ui/menus/useMenuLibrary.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
+import { SearchBox } from '../search/SearchBox.tsx'
 import { Logo } from '../shell/Logo.tsx'
 import styles from './AppHeader.module.css'
 import { MainMenu, ShareMenu } from './CommandMenus.tsx'
@@ -79,6 +80,7 @@ export function AppHeader({ lab, page, views }: Props) {
             Stop predicting
           </Button>
         )}
+        <SearchBox />
         {isShareable && <ShareMenu page={page} menu={shareMenu} />}
         {isPresentable && !isPhone && (
           <Button weight="quiet" title="Presenter mode (P)" onClick={enterPresenterMode}>

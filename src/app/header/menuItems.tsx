@@ -43,7 +43,6 @@ const SHARE_STUDIED_STEP_ITEM: MenuItem = {
 }
 
 const HELP_ITEMS: readonly MenuItem[] = [
-  dialogItem('Search (/)', 'palette'),
   dialogItem('Shortcuts and legend (?)', 'help'),
   dialogItem('Glossary', 'glossary'),
   { label: 'Manual', run: () => openUserManual() },

@@ -8,12 +8,6 @@ declare module 'virtual:lecture-pictures' {
   export default pictures
 }
 
-/** Like `virtual:lecture-outlines`, but the stops also have `question`, `slides` and `figures`. */
-declare module 'virtual:searchable-lecture-outlines' {
-  const outlines: readonly import('./thumbnailData.ts').LectureOutline[]
-  export default outlines
-}
-
 declare module 'virtual:lecture-outlines' {
   const outlines: readonly import('./thumbnailData.ts').LectureOutline[]
   export default outlines

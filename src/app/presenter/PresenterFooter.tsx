@@ -1,8 +1,9 @@
-import { ChevronLeft, ChevronRight, NotebookText, X } from 'lucide-react'
+import { ChevronLeft, ChevronRight, NotebookText, Search, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import { stepCommands } from '../commands/stepCommands.ts'
+import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { useFooterControls } from './footerControlsStore.ts'
 import styles from './PresenterFooter.module.css'
 import { openSpeakerViewBesidePresentation } from './presenterMode.ts'
@@ -85,6 +86,17 @@ export function PresenterFooter({
         <ChevronRight />
       </button>
       {presenting && <WhatIfButton />}
+      {presenting && (
+        <button
+          type="button"
+          className={`${styles.button} ${styles.speaker}`}
+          aria-label="Search"
+          title="Search (/)"
+          onClick={createDialogOpener('palette')}
+        >
+          <Search />
+        </button>
+      )}
       {presenting && (
         <button
           type="button"

@@ -51,3 +51,12 @@ export function mergeStudyProgress(imported: StudyProgress, local: StudyProgress
     lessons: distinctItems([...imported.lessons, ...local.lessons]),
   }
 }
+
+/** Whether the student has seen or answered a question of a built-in lecture or chapter. */
+export const hasSeenBuiltInQuestion = (lecture: string, question: string): boolean =>
+  studyProgressStore
+    .read()
+    .lectures.some(
+      ({ id, seenQuestions, answers }) =>
+        id === lecture && (seenQuestions?.includes(question) || answers.some((answer) => answer.id === question)),
+    )

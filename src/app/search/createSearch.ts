@@ -1,0 +1,113 @@
+import { entries, indexJson } from 'virtual:search-index'
+import MiniSearch from 'minisearch'
+import { distinctItems, findById, indexItemsBy } from '../../engine/text/collections.ts'
+import { COURSE_TOPICS, type CourseTopic } from '../../labs/catalog.ts'
+import { CORE_TOPICS } from '../../labs/topics.ts'
+import type { AppCommand } from '../commands/appCommand.ts'
+import { COMMAND_GROUP_LABELS } from '../commands/commandGroups.ts'
+import { SEARCH_INDEX_OPTIONS } from './indexOptions.ts'
+import { createQueryReader, type QueryWord, rankDocuments, weighMatchedWords } from './rankDocuments.ts'
+import type { SearchDocument, SearchEntry, SearchKind, SearchPassage, SearchTarget } from './searchEntry.ts'
+
+const MAX_RESULTS = 12
+const MAX_SUGGESTED_TOPICS = 5
+const CORE_TOPIC_WEIGHT = 1.3
+const CURRENT_TOPIC_WEIGHT = 1.35
+/** A chapter explains the most. The manual repeats many terms, but it is about the app. */
+const KIND_WEIGHTS: Partial<Record<SearchKind, number>> = { chapter: 1.25, lecture: 0.9, challenge: 0.7, manual: 0.8 }
+
+export interface EntryResult {
+  readonly entry: SearchEntry
+  /** The sentence that matches best, among those that the student may see. */
+  readonly sentence: string | undefined
+  readonly target: SearchTarget
+  readonly words: readonly QueryWord[]
+}
+
+export interface SearchOutcome {
+  readonly results: readonly (EntryResult | AppCommand)[]
+  /** Set only if there is no result. */
+  readonly nearestTopics: readonly CourseTopic[]
+}
+
+export interface SearchContext {
+  readonly commands: readonly AppCommand[]
+  readonly currentTopic: string | undefined
+  hasSeenQuestion(lecture: string, question: string): boolean
+}
+
+const index = MiniSearch.loadJSON<SearchDocument>(indexJson, SEARCH_INDEX_OPTIONS)
+let indexedCommands: readonly SearchDocument[] = []
+
+/** The commands depend on the page. They join the same index, so that their scores can be compared with the others. */
+function indexCommands(commands: readonly AppCommand[]): void {
+  index.removeAll(indexedCommands)
+  indexedCommands = commands.map(({ id, title, group, keywords = '' }) => ({
+    id,
+    name: title,
+    context: COMMAND_GROUP_LABELS[group],
+    about: keywords,
+    text: '',
+  }))
+  index.addAll(indexedCommands)
+}
+
+const findBest = <Item>(items: readonly Item[], weigh: (item: Item) => number): Item | undefined =>
+  items.map((item) => ({ item, weight: weigh(item) })).sort((a, b) => b.weight - a.weight)[0]?.item
+
+const SENTENCE_END = /(?<=[.?!]) (?=\p{Lu})/u
+/** The headline of a screen is shown whole, because its second sentence often needs the first. */
+const MAX_WHOLE_PASSAGE_LENGTH = 200
+
+function describeMatch(entry: SearchEntry, words: readonly QueryWord[], context: SearchContext): EntryResult {
+  const { passages, kind } = entry
+  // If the best passage follows a question that the student has not seen, the result shows that question.
+  const hideAnswer = (passage: SearchPassage | undefined): SearchPassage | undefined => {
+    const { follows } = passage ?? {}
+    const isHidden = follows && !context.hasSeenQuestion(follows.lecture, follows.question)
+    return isHidden ? hideAnswer(passages[follows.passage]) : passage
+  }
+  // A query that names the entry asks for its beginning.
+  const isNamed = namesAllWords(entry.title, words)
+  const passage = hideAnswer(isNamed ? passages[0] : findBest(passages, ({ text }) => weighMatchedWords(text, words)))
+  const isWhole = passage === undefined || kind === 'definition' || passage.text.length <= MAX_WHOLE_PASSAGE_LENGTH
+  const sentence = isWhole
+    ? passage?.text
+    : findBest(passage.text.split(SENTENCE_END), (text) => weighMatchedWords(text, words))
+  return { entry, sentence, target: passage?.target ?? entry.target, words }
+}
+
+const namesAllWords = (title: string, words: readonly QueryWord[]): boolean =>
+  words.every((word) => weighMatchedWords(title, [word]) > 0)
+
+/** Returns the search of the page that is open. */
+export function createSearch(context: SearchContext): (query: string) => SearchOutcome {
+  const commands = indexItemsBy(context.commands, ({ id }) => id)
+  indexCommands([...commands.values()])
+  const readQuery = createQueryReader(index)
+  const entryOf = (id: SearchDocument['id']) => (typeof id === 'number' ? entries[id] : undefined)
+  const weightOf = (id: SearchDocument['id']): number => {
+    const entry = entryOf(id)
+    if (entry === undefined) return CORE_TOPIC_WEIGHT
+    const { kind, topic } = entry
+    const isCore = topic === undefined || findById(CORE_TOPICS, topic) !== undefined
+    const isCurrent = topic !== undefined && topic === context.currentTopic
+    return (
+      (KIND_WEIGHTS[kind] ?? 1) * (isCore || isCurrent ? CORE_TOPIC_WEIGHT : 1) * (isCurrent ? CURRENT_TOPIC_WEIGHT : 1)
+    )
+  }
+  return (query) => {
+    const words = readQuery(query)
+    const ranked = rankDocuments(words, weightOf)
+    const results = ranked
+      .filter(({ isMatch }) => isMatch)
+      .slice(0, MAX_RESULTS)
+      .flatMap(({ id }): EntryResult | AppCommand | [] => {
+        const entry = entryOf(id)
+        return entry ? describeMatch(entry, words, context) : (commands.get(String(id)) ?? [])
+      })
+    if (results.length > 0) return { results, nearestTopics: [] }
+    const near = ranked.flatMap(({ id }) => findById(COURSE_TOPICS, entryOf(id)?.topic) ?? [])
+    return { results, nearestTopics: distinctItems([...near, ...CORE_TOPICS]).slice(0, MAX_SUGGESTED_TOPICS) }
+  }
+}

@@ -1,0 +1,41 @@
+/** Words that say nothing about the subject of a question. */
+export const FILLER_WORDS: ReadonlySet<string> = new Set(
+  `a,about,actually,after,again,all,also,an,and,any,are,as,at,be,because,been,before,being,between,but,by,can,cannot,cant,
+  could,define,definition,did,difference,do,does,doesnt,dont,during,each,even,exactly,explain,explained,explanation,for,
+  from,goes,had,happen,happens,has,have,how,i,if,in,instead,into,is,isnt,it,its,just,know,knows,me,mean,meaning,means,my,
+  need,needed,needs,no,not,of,on,or,our,please,really,s,should,so,some,still,such,than,that,the,their,them,then,there,these,
+  they,this,those,to,too,us,use,used,uses,versus,very,vs,want,was,we,were,what,whats,when,where,which,while,who,whose,why,
+  will,with,would,you,your`.split(/,\s*/),
+)
+
+/** Each group lists the words that the field uses for one thing. Add a group only if a textbook would. */
+export const SYNONYM_GROUPS: readonly (readonly string[])[] = [
+  ['crash', 'fail', 'failure', 'die', 'dies', 'died', 'dead', 'down', 'kill'],
+  ['slave', 'agent', 'worker'],
+  ['node', 'server', 'machine', 'peer'],
+  ['replica', 'copy', 'replication', 'replicate'],
+  ['stale', 'old', 'outdated'],
+  ['latest', 'newest', 'fresh'],
+  ['straggler', 'slow'],
+  ['backup', 'speculative'],
+  ['standby', 'failover'],
+  ['overlap', 'intersect', 'intersection'],
+  ['big', 'large', 'huge'],
+  ['block', 'chunk'],
+  ['hdfs', 'gfs'],
+  ['datanode', 'chunkserver'],
+  ['mapper', 'map'],
+  ['reducer', 'reduce'],
+  ['write', 'put'],
+  ['read', 'get'],
+  ['lookup', 'find', 'route', 'search'],
+  ['owner', 'own', 'responsible', 'ownership'],
+  ['choose', 'pick', 'decide', 'select'],
+  ['decline', 'reject', 'refuse'],
+  ['calculate', 'compute'],
+  ['mod', 'modulo'],
+  ['exercise', 'practice', 'quiz'],
+  ['homework', 'assignment'],
+  ['grade', 'mark'],
+  ['build', 'sandbox', 'playground'],
+]
