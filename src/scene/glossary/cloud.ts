@@ -21,4 +21,8 @@ export const cloudGlossaryTerms: Glossary = {
     'Platform as a service: you write the application, and the provider manages everything that is needed to run it. Google App Engine is an example.',
   'SaaS|software as a service':
     'Software as a service: you use a complete application that the provider runs for you. Gmail is an example.',
+  'scale out|scaling out|horizontal scaling':
+    'Adding capacity by using more machines. Scaling up instead replaces a machine with a more powerful one.',
+  virtualization:
+    'Running several virtual machines, each with its own operating system, on one physical machine. A hypervisor divides the hardware among them.',
 }

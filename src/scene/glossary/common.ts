@@ -14,4 +14,9 @@ export const commonGlossaryTerms: Glossary = {
   barrier: 'A point that no thread or task may pass until all of them have reached it.',
   'data locality':
     'Running a task on a machine that already stores its input, so that the input does not have to be sent over the network.',
+  'single point of failure':
+    'A component whose failure stops the whole system, because no other component can take over its work.',
+  'fault tolerance|fault-tolerant':
+    'The ability of a system to keep working correctly when some of its components fail.',
+  failover: 'The switch from a failed server to a standby server, which takes over its work.',
 }

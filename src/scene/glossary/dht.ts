@@ -12,4 +12,6 @@ export const dhtGlossaryTerms: Glossary = {
   'recursive lookup|recursive': 'A lookup in which each node forwards the request to the next node.',
   'iterative lookup|iterative':
     'A lookup in which each node replies with the next node to ask, and the starting node sends every request itself.',
+  'key-value store':
+    'A storage system with two main operations: put(key, value) stores a value, and get(key) returns it.',
 }

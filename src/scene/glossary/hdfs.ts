@@ -17,4 +17,10 @@ export const hdfsGlossaryTerms: Glossary = {
     'A permission that only one node holds at a time, such as the permission to write a file. It expires unless the node renews it.',
   'record append':
     'A write that adds a record to the end of a file. The file system chooses the exact position, and a retry may add the record more than once.',
+  'GFS|Google File System':
+    'The Google File System, on which the design of HDFS is based. One master stores the metadata, and chunkservers store the files in replicated chunks of 64 MB.',
+  'rack awareness|rack-aware':
+    'Placing the replicas of a block in more than one rack, so that the block survives the failure of a whole rack.',
+  'edit log':
+    'The namenode’s durable record of every change to its files and directories. A restarted or standby namenode replays it to rebuild this metadata.',
 }

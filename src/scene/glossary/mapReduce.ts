@@ -17,4 +17,8 @@ export const mapReduceGlossaryTerms: Glossary = {
     'A second attempt of a slow task on another worker. The attempt that finishes first is used.',
   jobtracker: 'Hadoop’s MapReduce master. It schedules the tasks of a job and restarts failed ones.',
   tasktracker: 'The Hadoop process on each worker that runs map and reduce tasks.',
+  'data skew':
+    'An uneven division of the data among tasks, for example because one key is very frequent. The job must wait for the task with the most data.',
+  'inverted index':
+    'A table that lists, for each word, the documents that contain it. Search engines use it to answer queries.',
 }

@@ -29,4 +29,17 @@ export const mesosGlossaryTerms: Glossary = {
     'The amount of resources that is guaranteed to a role. Only the remaining resources are divided by fair sharing.',
   weight:
     'A number that sets the size of a fair share. A role or framework with twice the weight should get twice the resources.',
+  'global scheduler|monolithic scheduler':
+    'One scheduler that places the tasks of all frameworks. It can optimize the whole schedule, but it is complex, and hard to scale and to extend.',
+  'fine-grained sharing':
+    'Allocating resources to single, short tasks. In coarse-grained sharing, a framework instead holds whole machines for a long time.',
+  'delay scheduling':
+    'A framework declines offers for a limited time while it waits for a machine that stores a task’s input. This improves data locality.',
+  'gang scheduling':
+    'Starting all tasks of a job at the same time, because they communicate and cannot make progress alone.',
+  starvation: 'A task or framework waits indefinitely, because the resources that it needs are always given to others.',
+  'preemption|revocation':
+    'Stopping a running task to give its resources to another framework. The task’s unfinished work is usually lost.',
+  'sharing incentive':
+    'The guarantee that each of n frameworks can run at least as many tasks in the shared cluster as with a fixed 1/n of every resource.',
 }

@@ -30,4 +30,8 @@ export const quorumGlossaryTerms: Glossary = {
   'eventual consistency': 'The guarantee that all replicas end up with the same value if no new writes are made.',
   'CAP|CAP theorem':
     'During a network partition, a system must give up either consistency (reads see the latest write) or availability (every request succeeds).',
+  'quorum consensus':
+    'Replication in which a write waits for W of the N replicas and a read waits for R of them. With W + R > N, every read reaches a replica that acknowledged the latest completed write.',
+  'partition tolerance':
+    'The P in the CAP theorem: a system keeps its guarantees even if the network loses all messages between two groups of nodes.',
 }
