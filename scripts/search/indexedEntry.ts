@@ -4,6 +4,7 @@ import type { SearchEntry } from '../../src/app/search/searchEntry.ts'
 export interface IndexedEntry extends SearchEntry {
   /** The title without its topic and section. */
   readonly name: string
+  readonly section?: string
   readonly about?: readonly (string | undefined)[]
 }
 

@@ -38,22 +38,20 @@ export function listLectureEntries({ id = '', title, sections }: LectureFile): I
   const chapterTopic = findTopicOfChapter(id)
   return sections.flatMap((section) => {
     const topicOfSection = section.stops.map(findTopicOfStop).find(Boolean)
-    // The title of a stop, such as "The rule", relies on its section.
-    const subject = chapterTopic ? `${chapterTopic.title}, ${section.title.toLowerCase()}` : section.title
     return section.stops.map((stop): IndexedEntry => {
       const path = `/${id}/${chapterTopic ? 'study' : 'screen'}/${stop.id}`
       const slides = NUMBERED_SLIDES.test(stop.slides ?? '') ? stop.slides : undefined
-      const isSummary = stop.title === 'Summary'
-      const passages = listPassages(id, stop, path)
       return {
         kind: chapterTopic ? 'chapter' : 'lecture',
         topic: chapterTopic?.id ?? findTopicOfStop(stop) ?? topicOfSection,
-        title: formatTitleWithTopic(isSummary ? (chapterTopic?.title ?? title) : subject, stop.title),
+        title: formatTitleWithTopic((chapterTopic ?? section).title, stop.title),
         name: stop.title,
+        question: stop.question,
+        section: section.title,
         source: chapterTopic ? undefined : [title, slides].filter(Boolean).join(', '),
         target: { path },
-        passages: passages.length === 0 && stop.question ? [{ text: stop.question }] : passages,
-        about: chapterTopic ? [] : [stop.question, title, formatSlideKeywords(slides)],
+        passages: listPassages(id, stop, path),
+        about: chapterTopic ? [] : [title, formatSlideKeywords(slides)],
       }
     })
   })

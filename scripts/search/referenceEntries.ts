@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from 'node:fs'
-import { lexer, type Token } from 'marked'
+import { lexer, type Token, type Tokens } from 'marked'
 import { COURSE_TOPICS } from '../../src/labs/catalog.ts'
 import { glossaryTermName } from '../../src/scene/glossary/terms.ts'
 import { GLOSSARY_TOPICS } from '../../src/scene/glossary/topics.ts'
@@ -31,6 +31,12 @@ const UNSEARCHED_PAGES = ['README.md', 'glossary.md', 'architecture.md', 'testin
 const textOf = (token: Token | undefined): string =>
   plainTextOf(token && 'tokens' in token ? (token.tokens ?? []) : []).replaceAll(/\s+/g, ' ')
 
+/** Returns the names of the controls and formats in a block: its bold text, and the first column of a table. */
+const listLabels = (block: Token): string[] => [
+  ...(block.raw.match(/\*\*[^*]+\*\*/g) ?? []),
+  ...(block.type === 'table' ? (block as Tokens.Table).rows.map(([first]) => first?.text ?? '') : []),
+]
+
 /** Returns one entry for each heading of the manual, with the paragraph that follows it. */
 export function listManualEntries(): IndexedEntry[] {
   const files = readdirSync('docs').filter((file) => file.endsWith('.md') && !UNSEARCHED_PAGES.includes(file))
@@ -44,8 +50,11 @@ export function listManualEntries(): IndexedEntry[] {
       const anchor = anchorOf(name, headings)
       headings.push({ depth: block.depth, id: anchor, text: name })
       const text = blocks[i + 1]?.type === 'paragraph' ? textOf(blocks[i + 1]) : ''
+      const end = blocks.findIndex(({ type }, j) => j > i && type === 'heading')
+      const section = blocks.slice(i + 1, end < 0 ? undefined : end)
       return {
         kind: 'manual',
+        about: section.flatMap(listLabels),
         topic: COURSE_TOPICS.find((topic) => (topic.manual ?? topic.id) === manual)?.id,
         title: formatTitleWithTopic(headings[0]?.text ?? '', name),
         name,

@@ -7,7 +7,7 @@
  * machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, bugs, problems, grade,
- * spark, operations, wordcount, streaming, trace, page, phone, live, drag. By default, all parts run. The last four
+ * spark, operations, wordcount, streaming, trace, page, phone, live, drag, search. By default, all parts run. The last five
  * need `npm run build`.
  */
 import { writeFileSync } from 'node:fs'
@@ -37,6 +37,7 @@ import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { benchmarkPhone } from './phone.ts'
 import { BASELINE_EVENTS_PER_PROBLEM, measureProblemGeneration } from './problems.ts'
+import { benchmarkSearch } from './search.ts'
 import { benchmarkTimeToFindBugs } from './seededBugs.ts'
 import { benchmarkSparkPageRank } from './spark.ts'
 import { benchmarkAgainstSpin } from './spin.ts'
@@ -355,6 +356,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   phone: () => benchmarkPhone(note, values.baseline),
   live: () => benchmarkLiveSystems(note),
   drag: () => benchmarkKeyDrag(note),
+  search: () => benchmarkSearch(note),
 }
 const { values, positionals } = parseArgs({
   options: { json: { type: 'string' }, baseline: { type: 'string' } },

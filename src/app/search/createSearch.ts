@@ -1,20 +1,34 @@
-import { entries, indexJson } from 'virtual:search-index'
+import { entries, indexJson, wordCounts } from 'virtual:search-index'
 import MiniSearch from 'minisearch'
-import { distinctItems, findById, indexItemsBy } from '../../engine/text/collections.ts'
+import { descendingBy, distinctItems, findById, indexItemsBy } from '../../engine/text/collections.ts'
 import { COURSE_TOPICS, type CourseTopic } from '../../labs/catalog.ts'
 import { CORE_TOPICS } from '../../labs/topics.ts'
 import type { AppCommand } from '../commands/appCommand.ts'
 import { COMMAND_GROUP_LABELS } from '../commands/commandGroups.ts'
 import { SEARCH_INDEX_OPTIONS } from './indexOptions.ts'
-import { createQueryReader, type QueryWord, rankDocuments, weighMatchedWords } from './rankDocuments.ts'
+import {
+  createQueryReader,
+  type QueryWord,
+  type RankedDocument,
+  rankDocuments,
+  weighMatchedWords,
+} from './rankDocuments.ts'
 import type { SearchDocument, SearchEntry, SearchKind, SearchPassage, SearchTarget } from './searchEntry.ts'
+import { addToVocabulary, createVocabulary } from './spelling.ts'
 
 const MAX_RESULTS = 12
 const MAX_SUGGESTED_TOPICS = 5
 const CORE_TOPIC_WEIGHT = 1.3
+const WEIGHT_OF_REPEATED_KIND = 0.9
 const CURRENT_TOPIC_WEIGHT = 1.35
 /** A chapter explains the most. The manual repeats many terms, but it is about the app. */
-const KIND_WEIGHTS: Partial<Record<SearchKind, number>> = { chapter: 1.25, lecture: 0.9, challenge: 0.7, manual: 0.8 }
+const KIND_WEIGHTS: Partial<Record<SearchKind, number>> = {
+  topic: 1.5,
+  chapter: 1.25,
+  lecture: 0.9,
+  challenge: 0.7,
+  manual: 0.8,
+}
 
 export interface EntryResult {
   readonly entry: SearchEntry
@@ -37,6 +51,7 @@ export interface SearchContext {
 }
 
 const index = MiniSearch.loadJSON<SearchDocument>(indexJson, SEARCH_INDEX_OPTIONS)
+const vocabulary = createVocabulary(wordCounts)
 let indexedCommands: readonly SearchDocument[] = []
 
 /** The commands depend on the page. They join the same index, so that their scores can be compared with the others. */
@@ -46,10 +61,12 @@ function indexCommands(commands: readonly AppCommand[]): void {
     id,
     name: title,
     context: COMMAND_GROUP_LABELS[group],
+    question: '',
     about: keywords,
     text: '',
   }))
   index.addAll(indexedCommands)
+  for (const { name, about } of indexedCommands) addToVocabulary(vocabulary, `${name} ${about}`)
 }
 
 const findBest = <Item>(items: readonly Item[], weigh: (item: Item) => number): Item | undefined =>
@@ -68,7 +85,7 @@ function describeMatch(entry: SearchEntry, words: readonly QueryWord[], context:
     return isHidden ? hideAnswer(passages[follows.passage]) : passage
   }
   // A query that names the entry asks for its beginning.
-  const isNamed = namesAllWords(entry.title, words)
+  const isNamed = namesAllWords(`${entry.title} ${entry.question ?? ''}`, words)
   const passage = hideAnswer(isNamed ? passages[0] : findBest(passages, ({ text }) => weighMatchedWords(text, words)))
   const isWhole = passage === undefined || kind === 'definition' || passage.text.length <= MAX_WHOLE_PASSAGE_LENGTH
   const sentence = isWhole
@@ -80,15 +97,22 @@ function describeMatch(entry: SearchEntry, words: readonly QueryWord[], context:
 const namesAllWords = (title: string, words: readonly QueryWord[]): boolean =>
   words.every((word) => weighMatchedWords(title, [word]) > 0)
 
+/** Lowers each further result of one kind, so that the first results offer different ways to learn. */
+function mixKinds(ranked: readonly RankedDocument[], kindOf: (id: SearchDocument['id']) => unknown): RankedDocument[] {
+  return [...Map.groupBy(ranked, ({ id }) => kindOf(id)).values()]
+    .flatMap((group) => group.map((one, i) => ({ ...one, score: one.score * WEIGHT_OF_REPEATED_KIND ** i })))
+    .sort(descendingBy('score'))
+}
+
 /** Returns the search of the page that is open. */
 export function createSearch(context: SearchContext): (query: string) => SearchOutcome {
   const commands = indexItemsBy(context.commands, ({ id }) => id)
   indexCommands([...commands.values()])
-  const readQuery = createQueryReader(index)
+  const readQuery = createQueryReader(index, vocabulary)
   const entryOf = (id: SearchDocument['id']) => (typeof id === 'number' ? entries[id] : undefined)
   const weightOf = (id: SearchDocument['id']): number => {
     const entry = entryOf(id)
-    if (entry === undefined) return CORE_TOPIC_WEIGHT
+    if (entry === undefined) return 1
     const { kind, topic } = entry
     const isCore = topic === undefined || findById(CORE_TOPICS, topic) !== undefined
     const isCurrent = topic !== undefined && topic === context.currentTopic
@@ -99,13 +123,18 @@ export function createSearch(context: SearchContext): (query: string) => SearchO
   return (query) => {
     const words = readQuery(query)
     const ranked = rankDocuments(words, weightOf)
-    const results = ranked
-      .filter(({ isMatch }) => isMatch)
+    // The title of a command, such as "Why?", may consist of filler words.
+    const isNamed = ({ title }: AppCommand) => title.toLowerCase().startsWith(query.trim().toLowerCase())
+    const matches = mixKinds(
+      ranked.filter(({ isMatch }) => isMatch),
+      (id) => entryOf(id)?.kind,
+    )
       .slice(0, MAX_RESULTS)
       .flatMap(({ id }): EntryResult | AppCommand | [] => {
         const entry = entryOf(id)
         return entry ? describeMatch(entry, words, context) : (commands.get(String(id)) ?? [])
       })
+    const results = words.length === 0 ? context.commands.filter(isNamed) : matches
     if (results.length > 0) return { results, nearestTopics: [] }
     const near = ranked.flatMap(({ id }) => findById(COURSE_TOPICS, entryOf(id)?.topic) ?? [])
     return { results, nearestTopics: distinctItems([...near, ...CORE_TOPICS]).slice(0, MAX_SUGGESTED_TOPICS) }

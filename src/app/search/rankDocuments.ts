@@ -3,13 +3,12 @@ import type { SearchResult } from 'minisearch'
 import { descendingBy, distinctItems } from '../../engine/text/collections.ts'
 import type { SearchDocument } from './searchEntry.ts'
 import { listStems, listSynonymStems, splitIntoWords, stemWord } from './searchTerms.ts'
+import { completeWord, correctWord, type Vocabulary } from './spelling.ts'
 
 export type SearchIndex = MiniSearch<SearchDocument>
 
 const SYNONYM_WEIGHT = 0.7
-const MAX_TYPOS_PER_LETTER = 0.25
-/** A shorter word with one typo is usually another word. */
-const MIN_LENGTH_FOR_TYPOS = 4
+const MAX_LENGTH_OF_UNFINISHED_WORD = 3
 /** A result must match this share of the query, in which a rare word counts more than a common word. */
 const MIN_MATCHED_SHARE = 0.45
 
@@ -21,18 +20,17 @@ export interface QueryWord {
   readonly rarity: number
 }
 
-function lookUpWord(index: SearchIndex, word: string, isBeingTyped: boolean): QueryWord {
-  const stem = stemWord(word)
-  const found = [
-    ...index.search(stem),
-    ...listSynonymStems(stem).flatMap((other) => index.search(other, { boostTerm: () => SYNONYM_WEIGHT })),
+function lookUpWord(index: SearchIndex, vocabulary: Vocabulary, word: string, isBeingTyped: boolean): QueryWord {
+  const findWithSynonyms = (stem: string, weight: number) => [
+    ...index.search(stem, { boostTerm: () => weight }),
+    ...listSynonymStems(stem).flatMap((other) => index.search(other, { boostTerm: () => weight * SYNONYM_WEIGHT })),
   ]
-  // A known word is meant as it is, unless it is so short that the user is probably still typing.
+  const found = findWithSynonyms(stemWord(word), 1)
   const isUnknown = found.length === 0
-  if (/^\p{L}{2,}$/u.test(word) && (isUnknown || (isBeingTyped && word.length < MIN_LENGTH_FOR_TYPOS))) {
-    const fuzzy = isUnknown && word.length >= MIN_LENGTH_FOR_TYPOS && MAX_TYPOS_PER_LETTER
-    for (const form of distinctItems([stem, word]))
-      found.push(...index.search(form, { prefix: true, fuzzy, weights: { prefix: isUnknown ? 0.9 : 0.4, fuzzy: 0.8 } }))
+  // A known word is meant as it is, unless it is so short that the user is probably still typing.
+  if (word.length > 1 && (isUnknown || (isBeingTyped && word.length <= MAX_LENGTH_OF_UNFINISHED_WORD))) {
+    const guesses = [...completeWord(vocabulary, word), ...(isUnknown ? correctWord(vocabulary, word) : [])]
+    for (const stem of distinctItems(guesses.map(stemWord))) found.push(...findWithSynonyms(stem, isUnknown ? 1 : 0.4))
   }
   // The best match of each document comes last, and so stays in the map.
   const hits = new Map(found.sort((a, b) => a.score - b.score).map((hit) => [hit.id, hit]))
@@ -42,13 +40,13 @@ function lookUpWord(index: SearchIndex, word: string, isBeingTyped: boolean): Qu
 }
 
 /** Returns a function that looks up the words of a query. It remembers them, because a key changes only one word. */
-export function createQueryReader(index: SearchIndex): (query: string) => QueryWord[] {
+export function createQueryReader(index: SearchIndex, vocabulary: Vocabulary): (query: string) => QueryWord[] {
   const known = new Map<string, QueryWord>()
   return (query) =>
     distinctItems(splitIntoWords(query)).map((word) => {
       const isBeingTyped = query.toLowerCase().endsWith(word)
       const key = `${word} ${isBeingTyped}`
-      const result = known.get(key) ?? lookUpWord(index, word, isBeingTyped)
+      const result = known.get(key) ?? lookUpWord(index, vocabulary, word, isBeingTyped)
       known.set(key, result)
       return result
     })

@@ -37,6 +37,8 @@ export interface SearchEntry {
   /** The ID of a topic in the catalog. */
   readonly topic: string | undefined
   readonly title: string
+  /** The question that a stop answers. It completes a title such as "The rule". */
+  readonly question?: string | undefined
   /** Where the entry is, such as "Lecture 1, slide 29". */
   readonly source?: string | undefined
   readonly target: SearchTarget
@@ -50,7 +52,8 @@ export interface SearchDocument {
   readonly name: string
   /** The topic, the section and the kind. */
   readonly context: string
-  /** Summaries, questions, keywords and slide numbers. */
+  readonly question: string
+  /** Summaries, keywords and slide numbers. */
   readonly about: string
   readonly text: string
 }

@@ -3,6 +3,7 @@ import '../../support/loadApp.ts'
 import { act, fireEvent, render, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import lookup37 from '../../../public/scenarios/chord-lookup-37.json'
 import { CommandPalette } from '../../../src/app/commands/CommandPalette.tsx'
 import { commandsWithShortcuts } from '../../../src/app/commands/keyCommands.ts'
 import { CommonDialogs } from '../../../src/app/dialogs/CommonDialogs.tsx'
@@ -12,7 +13,7 @@ import type { LabCommand } from '../../../src/labs/lab.ts'
 import { usePreferences } from '../../../src/store/preferences.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { shell } from '../locators/shell.ts'
-import { opened, scenarioOf, testLab } from './testLab.ts'
+import { opened, scenarioOf } from './testLab.ts'
 
 beforeAll(() => {
   // happy-dom does not compute layout.
@@ -73,7 +74,7 @@ describe('a dialog', () => {
 
 describe('the command palette', () => {
   const open = async (commands?: readonly LabCommand[]) => {
-    render(<CommandPalette labs={[testLab]} commands={commands} />)
+    render(<CommandPalette commands={commands} />)
     act(() => useDialogs.getState().show('palette'))
     const input = await screen.findByRole('combobox')
     await waitFor(() => expect(input).toHaveFocus())
@@ -83,14 +84,13 @@ describe('the command palette', () => {
 
   test('lists the enabled commands with their shortcuts', async () => {
     await open()
-    const ids = ['forward', 'open-chord-chord-join-50', 'open-chord-chord-lookup-37']
+    const ids = ['forward', 'new-chord']
     expect(shell.commandIds()).toEqual(expect.arrayContaining(ids))
     expect(shell.command('forward').querySelectorAll('kbd')).toHaveLength(3)
     expect(ids.map((id) => shell.command(id).textContent)).toMatchInlineSnapshot(`
       [
         "Step forward→ or Page Down or .",
-        "Open Chord: join(50)",
-        "Open Chord: Look up key 37",
+        "New scenario: Chord",
       ]
     `)
     expect(commandsWithShortcuts.map(({ id }) => id)).toContain('back')
@@ -108,7 +108,7 @@ describe('the command palette', () => {
   })
 
   test('opens a built-in scenario through its link', async () => {
-    await userEvent.type(await open(), 'look up')
+    await userEvent.type(await open(), lookup37.title)
     await userEvent.keyboard('{Enter}')
     expect(location.hash).toBe('#/chord/chord-lookup-37')
   })
@@ -119,8 +119,8 @@ describe('the command palette', () => {
       { id: 'a', title: 'Flood half of the nodes', run, enabled: () => true },
       { id: 'b', title: 'Flood none of the nodes', run, enabled: () => false },
     ])
-    await userEvent.type(input, 'flood')
-    expect(options()).toEqual(['Flood half of the nodes'])
+    await userEvent.type(input, 'flood half')
+    expect(options().filter((text) => text.startsWith('Flood'))).toEqual(['Flood half of the nodes'])
     await userEvent.keyboard('{Enter}')
     expect(run).toHaveBeenCalledTimes(1)
   })
@@ -133,15 +133,12 @@ describe('the command palette', () => {
     expect(opened().cursor).toBe(12)
   })
 
-  test('shows a message if the step or command does not exist', async () => {
-    const input = await open()
-    await userEvent.type(input, '170')
-    expect(options()).toEqual([])
-    expect(screen.getByText(/170/)).toBeVisible()
-    expect(screen.getByText(/170/).textContent).toMatchInlineSnapshot(`"This run has no step 170."`)
-    await userEvent.type(input, 'xyz')
-    expect(screen.getByText(/170xyz/)).toBeVisible()
-    expect(screen.getByText(/170xyz/).textContent).toMatchInlineSnapshot(`"No command matches “170xyz”."`)
+  test('suggests topics if nothing matches', async () => {
+    await userEvent.type(await open(), '170xyz')
+    expect(screen.getByRole('status').textContent).toMatchInlineSnapshot(`"Nothing matches “170xyz”."`)
+    expect(options()).toHaveLength(5)
+    await userEvent.keyboard('{Enter}')
+    expect(location.hash).toBe('#/topics/quorum')
   })
 
   test('switches branches', async () => {
@@ -149,7 +146,7 @@ describe('the command palette', () => {
     expect(opened().branch).toBe(1)
     const input = await open()
     await userEvent.type(input, shell.command('branch-0').textContent)
-    expect(shell.commandIds()).toEqual(['branch-0'])
+    expect(shell.commandIds()[0]).toBe('branch-0')
     expect(options()[0]).toMatchInlineSnapshot(`"Branch 1: the original scenario"`)
     await userEvent.keyboard('{Enter}')
     expect(opened().branch).toBe(0)
