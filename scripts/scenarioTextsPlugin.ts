@@ -15,6 +15,7 @@ interface ScenarioFile {
   readonly lab: string
   readonly title: string
   readonly lesson?: Partial<Omit<SerializableLesson, 'next'>> & {
+    readonly keywords?: string
     readonly opens_in_key_steps?: true
     readonly next?: WrittenLink
   }
@@ -45,7 +46,10 @@ export function scenarioTextsPlugin(): Plugin {
 }
 
 function listTitles(files: FilesByName) {
-  return [...files].map(([name, { title, lesson }]) => [name, { title, opensInKeySteps: lesson?.opens_in_key_steps }])
+  return [...files].map(([name, { title, lesson }]) => [
+    name,
+    { title, keywords: lesson?.keywords, opensInKeySteps: lesson?.opens_in_key_steps },
+  ])
 }
 
 function listLessons(files: FilesByName, lab: string) {

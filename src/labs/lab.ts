@@ -29,6 +29,8 @@ export interface BuiltInScenario {
   readonly group?: string
   /** Whether menus and searches omit the scenario. A link or a lecture still opens it. */
   readonly isUnlisted?: boolean
+  /** Extra search terms, separated by spaces. */
+  readonly keywords?: string
   /**
    * Opens the scenario in "Key steps" mode, which shows only the important steps. Without this flag, only runs of more
    * than 25 steps open in that mode.

@@ -1,5 +1,3 @@
-import { create } from 'zustand'
-
 /** Something that the run on screen offers, and that the search can run. */
 export interface SearchableCommand {
   readonly title: string
@@ -16,6 +14,3 @@ export function registerSearchableCommands(list: () => readonly SearchableComman
 }
 
 export const listSearchableCommands = (): SearchableCommand[] => [...sources].flatMap((list) => list())
-
-/** While the search is open, closed menus render their entries, so that they can be listed. */
-export const useIsSearchOpen = create<boolean>(() => false)

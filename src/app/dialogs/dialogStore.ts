@@ -1,6 +1,5 @@
 import { create } from 'zustand'
 import { pausePlayback } from '../../store/player/player.ts'
-import { useIsSearchOpen } from '../../store/searchableCommands.ts'
 
 /** Identifies a dialog. At most one dialog is open at a time. */
 export type DialogName =
@@ -29,13 +28,9 @@ export const useDialogs = create<DialogState>()((set) => ({
   show: (open) => {
     // Pause playback, because the dialog hides the run.
     pausePlayback()
-    useIsSearchOpen.setState(open === 'palette', true)
     set({ open, glossaryTerm: undefined })
   },
-  close: () => {
-    useIsSearchOpen.setState(false, true)
-    set({ open: undefined })
-  },
+  close: () => set({ open: undefined }),
 }))
 
 /** Returns a callback that opens a dialog, for a command or a menu item. */

@@ -51,7 +51,7 @@ import { Sidebar } from '../sidebar/Sidebar.tsx'
 import { useSidePanes } from '../sidebar/useSidePanes.ts'
 import { SummaryCard } from '../summary/SummaryCard.tsx'
 import { useSummaryCardContainer } from '../summary/useSummaryCardContainer.ts'
-import { TryItList } from '../try-it/TryItList.tsx'
+import { listTryItActions } from '../try-it/tryItActions.tsx'
 import { BackToExerciseLink } from './BackToExerciseLink.tsx'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
@@ -128,8 +128,11 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   const target = whatIfList ?? besideNarration
   const hasSharedEntries = !isLayer && whatIfList === null
   const actions = useMemo(
-    () => ({ target, SharedEntries: hasSharedEntries ? TryItList : undefined }),
-    [target, hasSharedEntries],
+    () => ({
+      target,
+      sharedEntries: hasSharedEntries && ((run: LoadedRun) => listTryItActions({ views, opened: run })),
+    }),
+    [target, hasSharedEntries, views],
   )
   const [badge, setBadge] = useState<HTMLElement | null>(null)
   const [alert, setAlert] = useState<HTMLElement | null>(null)

@@ -7,7 +7,6 @@ import { usePlayer } from '../../store/player/player.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { mainView } from '../../store/view.ts'
-import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import {
   type ActionFormField,
   type ActionFormValues,
@@ -16,14 +15,13 @@ import {
   integerField,
   textField,
 } from '../../ui/controls/actionFields.ts'
-import { Button } from '../../ui/controls/Button.tsx'
-import { CrashOrRecoverEntry } from '../../ui/controls/CrashOrRecoverEntry.tsx'
-import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
+import type { ActionEntries } from '../../ui/menus/actionEntries.ts'
 import { usePermissions } from '../../ui/page/usePermissions.ts'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
+import { createCrashOrRecoverEntry } from '../../ui/stage/faultEntries.ts'
 import { findOfferAnsweredByDraft } from './answer/draft.ts'
 import { useUnsentOfferAnswer } from './answer/draftStore.ts'
-import { OfferAnswerButtons } from './answer/OfferAnswerButtons.tsx'
+import { useOfferAnswerActions } from './answer/offerAnswerActions.tsx'
 import { createAddAgentAction, createAddFrameworkAction } from './model/additions.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
 import { findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
@@ -50,22 +48,18 @@ export function MesosActionBar({ hasAddButtons }: MesosActionBarProps) {
   const draft = useUnsentOfferAnswer((state) => state.draft)
   const opened = useMesosRun()
   const isTask = useLectureTask() !== undefined
+  const answerActions = useOfferAnswerActions(opened?.frame)
   if (opened === undefined) return null
   const world = opened.frame
-  const answerButtons = <OfferAnswerButtons world={world} />
   // A task in which the student is a framework's scheduler needs no other action.
-  if (isTask && findUserControlledFramework(world) !== undefined)
-    return <ActionBar primaryActions={answerButtons}>{null}</ActionBar>
+  if (isTask && findUserControlledFramework(world) !== undefined) return <ActionBar primary={answerActions} />
   // A task with several masters is about their failover. It can stop at the crash, which is otherwise too brief to see.
   if (isTask && leadingMasterState(world).masters.length > 1) {
     const isUp = isMesosLeaderUp(world)
     const next = () => (isUp ? performAction({ do: 'failMaster' }) : usePlayer.getState().animateTo(opened.length))
-    const button = hasStandbyMaster(world) && (isUp || opened.cursor < opened.length) && (
-      <Button weight="solid" onClick={next}>
-        {isUp ? `Crash ${mesosLeaderOf(world)}` : 'Continue'}
-      </Button>
-    )
-    return <ActionBar primaryActions={button}>{null}</ActionBar>
+    const canContinue = hasStandbyMaster(world) && (isUp || opened.cursor < opened.length)
+    const label = isUp ? `Crash ${mesosLeaderOf(world)}` : 'Continue'
+    return <ActionBar primary={canContinue && { label, run: next, button: { weight: 'solid' } }} />
   }
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
   const live = frameworks.filter((name) => isNodeUp(world, name))
@@ -73,48 +67,42 @@ export function MesosActionBar({ hasAddButtons }: MesosActionBarProps) {
   // Whether an offer is waiting for the user's answer. The Place and Decline buttons then need the space, so the other
   // actions move into the overflow menu.
   const isAnswering = findOffersAwaitingUser(world).length > 0 || findOfferAnsweredByDraft(draft, world) !== undefined
-  const clusterActions = (
-    <>
-      {live.length > 0 && (
-        <ActionForm
-          label="Submit tasks"
-          fields={[
-            choiceField('framework', 'Framework', live),
-            integerField('count', 'Number of tasks', [1, 100], 1),
-            ...TASK_FIELDS,
-            ...preferredField(names),
-          ]}
-          onSubmit={({ framework, prefers, ...values }) =>
-            performAction({
-              do: 'submit',
-              framework: framework as string,
-              task: { ...parseTask(values), ...(prefers && { prefers: prefers.split(',') }) },
-            })
-          }
-        />
-      )}
-      {hasAddButtons && <Button onClick={() => performAction(createAddAgentAction(world))}>Add an agent</Button>}
-      {names.length > MAX_LISTED_AGENTS && (
-        <ActionForm
-          label="Find an agent"
-          fields={[textField('name', 'Name', names[0] as string)]}
-          onSubmit={({ name = '' }) => selectAgentByName(name.trim(), names)}
-        />
-      )}
-    </>
-  )
+  const clusterActions: ActionEntries = [
+    live.length > 0 && {
+      label: 'Submit tasks',
+      fields: [
+        choiceField('framework', 'Framework', live),
+        integerField('count', 'Number of tasks', [1, 100], 1),
+        ...TASK_FIELDS,
+        ...preferredField(names),
+      ],
+      onSubmit: ({ framework, prefers, ...values }) =>
+        performAction({
+          do: 'submit',
+          framework: framework as string,
+          task: { ...parseTask(values), ...(prefers && { prefers: prefers.split(',') }) },
+        }),
+    },
+    hasAddButtons && { label: 'Add an agent', run: () => performAction(createAddAgentAction(world)) },
+    names.length > MAX_LISTED_AGENTS && {
+      label: 'Find an agent',
+      fields: [textField('name', 'Name', names[0] as string)],
+      onSubmit: ({ name = '' }) => selectAgentByName(name.trim(), names),
+    },
+  ]
   return (
-    <ActionBar primaryActions={answerButtons}>
-      <CrashOrRecoverEntry world={world} node={mesosLeaderOf(world)} name="the master" />
-      {!isAnswering && clusterActions}
-      <MoreActionsMenu>
-        {isAnswering && clusterActions}
-        {hasAddButtons && (
-          <Button onClick={() => performAction(createAddFrameworkAction(world, canBuild))}>Add a framework</Button>
-        )}
-        {isMesosLeaderUp(world) && <Button onClick={() => performAction({ do: 'allocate' })}>Allocate now</Button>}
-      </MoreActionsMenu>
-    </ActionBar>
+    <ActionBar
+      primary={answerActions}
+      actions={[createCrashOrRecoverEntry(world, mesosLeaderOf(world), 'the master'), !isAnswering && clusterActions]}
+      more={[
+        isAnswering && clusterActions,
+        hasAddButtons && {
+          label: 'Add a framework',
+          run: () => performAction(createAddFrameworkAction(world, canBuild)),
+        },
+        isMesosLeaderUp(world) && { label: 'Allocate now', run: () => performAction({ do: 'allocate' }) },
+      ]}
+    />
   )
 }
 

@@ -5,7 +5,6 @@ import { performAction } from '../../store/session/performAction.ts'
 import { useAreActionsInWhatIfList } from '../../store/whatIfSlots.ts'
 import { BREAKPOINTS } from '../breakpoints.ts'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
-import { CloseMoreActionsMenuContext } from '../menus/MoreActionsMenu.tsx'
 import { Popup } from '../menus/Popup.tsx'
 import styles from './ActionForm.module.css'
 import {
@@ -15,7 +14,7 @@ import {
   toActionArguments,
 } from './actionFields.ts'
 import { Button } from './Button.tsx'
-import { useActionFormOpenState } from './openActionForm.ts'
+import { CloseMoreActionsMenuContext, useActionFormOpenState } from './openActionForm.ts'
 import { handlePasteIntoIntegerField } from './pasteHandlers.ts'
 import { createMaxLengthInputValidator } from './TextTooLongWarning.tsx'
 
@@ -44,13 +43,13 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
   const isInWhatIfList = useAreActionsInWhatIfList()
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const initial = submitLabel(Object.fromEntries(fields.map((field) => [field.name, field.initial])))
-  const [submitText, setSubmitText] = useState(initial)
+  const [submitText, setSubmitText] = useState<string>()
   const [refusal, setRefusal] = useState<readonly string[]>([])
   const [question, setQuestion] = useState<QuestionAboutAmbiguousInput & { readonly field: string }>()
   /** For each field whose text was ambiguous, the meaning that the user chose when the form asked. */
   const answers = useRef(new Map<string, string>())
   const setOpen = (isOpen: boolean) => {
-    if (isOpen) setSubmitText(initial)
+    setSubmitText(undefined)
     setRefusal([])
     setQuestion(undefined)
     answers.current.clear()
@@ -137,7 +136,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
         </div>
         {question === undefined ? (
           <Button type="submit" weight="solid">
-            {submitText}
+            {submitText ?? initial}
           </Button>
         ) : (
           <div

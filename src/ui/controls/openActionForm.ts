@@ -16,3 +16,6 @@ export function useActionFormOpenState(label: string) {
       setOpenLabel((current) => (isOpen ? label : current === label ? undefined : current)),
   }
 }
+
+/** Lets a form inside a menu close that menu, and the menus around it, once its action has been accepted. */
+export const CloseMoreActionsMenuContext = createContext<(() => void) | undefined>(undefined)

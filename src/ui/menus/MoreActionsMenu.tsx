@@ -1,13 +1,23 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
 import { createContext, type MouseEvent, type ReactNode, use, useState } from 'react'
-import { useAreActionsInWhatIfList } from '../../store/whatIfSlots.ts'
+import { createPortal } from 'react-dom'
+import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
+import { useAreActionsInWhatIfList, useWhatIfSlots } from '../../store/whatIfSlots.ts'
 import { BREAKPOINTS } from '../breakpoints.ts'
+import { ActionForm } from '../controls/ActionForm.tsx'
 import { Button } from '../controls/Button.tsx'
+import {
+  CloseMoreActionsMenuContext,
+  ExpandedActionFormContext,
+  useActionFormOpenState,
+} from '../controls/openActionForm.ts'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { RunPageActionsContext } from '../stage/runPageActions.ts'
+import { type ActionEntries, type ActionEntry, type FormEntry, isEntryList, type MenuEntry } from './actionEntries.ts'
 import styles from './MoreActionsMenu.module.css'
 import { Popup } from './Popup.tsx'
-import { useSearchableMenu } from './useSearchableMenu.ts'
+import { useSearchableActions } from './useSearchableActions.ts'
 
 /** Whether the run page shows the lab's actions in one Actions menu, as it does on an upright phone. */
 export function useHasSingleActionsMenu(): boolean {
@@ -16,30 +26,86 @@ export function useHasSingleActionsMenu(): boolean {
 }
 
 /** The More menu: the lab's actions for which the action bar has no space, and the entries that all labs share. */
-export function MoreActionsMenu({ children }: { children?: ReactNode }) {
-  const { SharedEntries } = use(RunPageActionsContext)
+export function useMoreMenuEntry(entries: ActionEntries): MenuEntry {
+  return { label: 'More', name: 'More actions', entries: [entries, use(RunPageActionsContext).sharedEntries] }
+}
+
+/** The More menu of a page or view that has no action bar. */
+export function MoreActionsMenu({ entries }: { entries?: ActionEntries }) {
+  return <ActionList entries={useMoreMenuEntry(entries)} />
+}
+
+/** Draws actions, and lets the search find them. */
+export function ActionList({ entries }: { entries: ActionEntries }) {
+  const setOpenForm = use(ExpandedActionFormContext)?.[1]
+  // The form that the user has chosen in the search. If it is in a menu, that menu must open first.
+  const [requested, setRequested] = useState<string>()
+  const isInWhatIfList = useAreActionsInWhatIfList()
+  const openForm = (label: string) => setOpenForm?.(label)
+  useSearchableActions(entries, (label, isInMenu) => (isInMenu && !isInWhatIfList ? setRequested : openForm)(label))
+  const request =
+    requested === undefined ? undefined : { openForm: () => openForm(requested), end: () => setRequested(undefined) }
   return (
-    <ActionsMenu label="More" name="More actions">
-      {children}
-      {SharedEntries && <SharedEntries />}
-    </ActionsMenu>
+    <FormRequestContext value={request}>
+      <Entries entries={entries} />
+    </FormRequestContext>
   )
 }
 
-/** Lets a form inside a menu close that menu, and the menus around it, once its action has been accepted. */
-export const CloseMoreActionsMenuContext = createContext<(() => void) | undefined>(undefined)
+/** Opens the menu of an `ActionList` for a form. The menu then shows its submenus' entries as its own entries. */
+const FormRequestContext = createContext<{ openForm(): void; end(): void } | undefined>(undefined)
 
-/** The search lists and opens the entries of a menu without its submenus. */
-const IsMenuFlatContext = createContext(false)
+function Entries({ entries }: { entries: ActionEntries }): ReactNode {
+  if (!entries) return null
+  // A skipped entry keeps its index, so a button keeps the focus when its label or its neighbors change.
+  if (isEntryList(entries)) return entries.map((entry, i) => <Entries key={i} entries={entry} />)
+  return typeof entries === 'function' ? <EntriesOfRun list={entries} /> : <Entry entry={entries} />
+}
+
+function EntriesOfRun({ list }: { list: (opened: LoadedRun) => ActionEntries }) {
+  const opened = useLoadedRun()
+  return <Entries entries={opened && list(opened)} />
+}
+
+function Entry({ entry }: { entry: ActionEntry }) {
+  const faultsSlot = useWhatIfSlots(({ faults }) => faults)
+  if (entry.isOnlyInWhatIfList && !faultsSlot) return null
+  return entry.isFault && faultsSlot ? createPortal(renderEntry(entry), faultsSlot) : renderEntry(entry)
+}
+
+function renderEntry(entry: ActionEntry): ReactNode {
+  if ('element' in entry) return entry.element
+  if ('entries' in entry) return <ActionsMenu {...entry} />
+  if ('fields' in entry) return <Form key={entry.label} {...entry} />
+  const { label, hint, disabled, run, button } = entry
+  return (
+    <Button title={hint} disabled={disabled} onClick={() => run?.()} {...button}>
+      {button?.children ?? label}
+    </Button>
+  )
+}
+
+function Form({ open = true, onOpenChange, ...form }: FormEntry) {
+  const state = useActionFormOpenState(form.label)
+  const setOpen = (isOpen: boolean) => {
+    state.onOpenChange(isOpen)
+    onOpenChange?.(isOpen)
+  }
+  return <ActionForm {...form} open={open && state.open} onOpenChange={setOpen} />
+}
 
 /** A menu of buttons and forms. Inside another such menu, it is a submenu. */
-export function ActionsMenu({ label, name = label, children }: { label: string; name?: string; children: ReactNode }) {
-  const [isOpen, setOpen] = useState(false)
+function ActionsMenu({ label, name = label, entries }: MenuEntry) {
+  const [isOpen, setOpenByUser] = useState(false)
+  const request = use(FormRequestContext)
   const closeParent = use(CloseMoreActionsMenuContext)
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
-  const { isListing, hasRequest, listRef, clickRequestedEntry } = useSearchableMenu(isOpen, setOpen)
   const isInWhatIfList = useAreActionsInWhatIfList()
-  if (use(IsMenuFlatContext) || isInWhatIfList) return children
+  if (isInWhatIfList || (request && closeParent)) return <Entries entries={entries} />
+  const setOpen = (open: boolean) => {
+    setOpenByUser(open)
+    request?.end()
+  }
   const close = () => {
     setOpen(false)
     closeParent?.()
@@ -56,38 +122,29 @@ export function ActionsMenu({ label, name = label, children }: { label: string; 
     )
       close()
   }
-  const renderEntries = (isFlat: boolean) => (
-    <CloseMoreActionsMenuContext value={close}>
-      <IsMenuFlatContext value={isFlat}>{children}</IsMenuFlatContext>
-    </CloseMoreActionsMenuContext>
-  )
   const Chevron = closeParent ? ChevronRight : ChevronDown
   return (
-    <>
-      <Popup
-        trigger={
-          <Button weight="quiet" aria-label={name} data-more>
-            {label}
-            <Chevron size={15} />
-          </Button>
-        }
-        side={closeParent && !isNarrow ? 'left' : 'bottom'}
-        align="end"
-        open={isOpen}
-        onOpenChange={setOpen}
-        className={styles.menu}
-        aria-label={name}
-        onClick={closeAfterAction}
-        onOpenAutoFocus={clickRequestedEntry}
-        data-actions-menu
-      >
-        {renderEntries(hasRequest)}
-      </Popup>
-      {isListing && (
-        <div hidden ref={listRef}>
-          {renderEntries(true)}
-        </div>
-      )}
-    </>
+    <Popup
+      trigger={
+        <Button weight="quiet" aria-label={name} data-more>
+          {label}
+          <Chevron size={15} />
+        </Button>
+      }
+      side={closeParent && !isNarrow ? 'left' : 'bottom'}
+      align="end"
+      open={isOpen || request !== undefined}
+      onOpenChange={setOpen}
+      className={styles.menu}
+      aria-label={name}
+      onClick={closeAfterAction}
+      // The menu has its position after the next frame, and the form opens beside it.
+      onOpenAutoFocus={() => request && requestAnimationFrame(request.openForm)}
+      data-actions-menu
+    >
+      <CloseMoreActionsMenuContext value={close}>
+        <Entries entries={entries} />
+      </CloseMoreActionsMenuContext>
+    </Popup>
   )
 }

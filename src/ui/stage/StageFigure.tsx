@@ -136,7 +136,7 @@ export function StageFigure({
   const [clicked, setClicked] = useState(false)
   const itemsOf = (nodes: NestedNodes) =>
     hasActions ? nodes.flatMap((node) => layer?.menuOf(node) ?? menuOf(node)).filter(isOffered) : []
-  useSearchableFigure(stage, ids, menuTitle, (node) => itemsOf([node]))
+  useSearchableFigure(stage, ids, menuTitle, (node) => itemsOf([node]), target && !hasActivity ? views : undefined)
   const openNodes = (nodes: NestedNodes, at: Point) => {
     select(nodes.at(-1))
     setButtons(undefined)

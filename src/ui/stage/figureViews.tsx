@@ -18,9 +18,18 @@ type ToggleView = readonly [label: string, toggle: string]
 /** At most three named views of a figure. The first is the plain figure, which has none of the others' toggles. */
 export type FigureViews = readonly [plain: string, second: ToggleView, third?: ToggleView]
 
+/** Returns a function that shows the view with a given label. */
+export function useShowView(views: FigureViews | undefined): (label: string) => void {
+  const setToggle = useSetViewToggle()
+  const [, ...others] = views ?? []
+  return (chosen) => {
+    for (const view of others) if (view) setToggle(view[1], view[0] === chosen)
+  }
+}
+
 /** Switches between the named views of a figure. */
 export function ViewSwitch({ views, toggles }: { views: FigureViews; toggles: Readonly<Record<string, boolean>> }) {
-  const setToggle = useSetViewToggle()
+  const showView = useShowView(views)
   const [plain, ...rest] = views
   const others = rest.filter((view) => view !== undefined)
   return (
@@ -28,9 +37,7 @@ export function ViewSwitch({ views, toggles }: { views: FigureViews; toggles: Re
       label="View"
       options={Object.fromEntries([plain, ...others.map(([label]) => label)].map((label) => [label, label]))}
       value={others.findLast(([, name]) => toggles[name])?.[0] ?? plain}
-      onChange={(chosen) => {
-        for (const [label, name] of others) setToggle(name, label === chosen)
-      }}
+      onChange={showView}
     />
   )
 }

@@ -1,8 +1,8 @@
 /** @module-tag slow */
-import { fireEvent, render, screen } from '@testing-library/react'
+import { fireEvent, render, screen, waitFor } from '@testing-library/react'
 import { describe, expect, test, vi } from 'vitest'
+import { listSearchableCommands } from '../../../src/store/searchableCommands.ts'
 import { createConfigInputPropsFactory } from '../../../src/store/session/editConfig.ts'
-import { ActionForm } from '../../../src/ui/controls/ActionForm.tsx'
 import { choiceField, integerField, textField, toActionArguments } from '../../../src/ui/controls/actionFields.ts'
 import { ActionBar } from '../../../src/ui/stage/ActionBar.tsx'
 import { buildNodeMenu, createActionMenuItem } from '../../../src/ui/stage/nodeMenu.ts'
@@ -50,14 +50,41 @@ describe('action forms', () => {
   })
 
   test('an action bar keeps at most one form open', { tags: ['slow'] }, () => {
-    render(
-      <ActionBar>
-        <ActionForm label="First" fields={[]} onSubmit={() => true} />
-        <ActionForm label="Second" fields={[]} onSubmit={() => true} />
-      </ActionBar>,
-    )
+    render(<ActionBar actions={['First', 'Second'].map((label) => ({ label, fields: [], onSubmit: () => true }))} />)
     for (const name of ['First', 'Second']) fireEvent.click(screen.getByRole('button', { name }))
     expect(screen.getByRole('form')).toHaveAccessibleName('Second')
+  })
+})
+
+describe('the search', () => {
+  const choose = (label: string) =>
+    listSearchableCommands()
+      .find(({ title }) => title === label)
+      ?.run()
+
+  test('lists the enabled entries of a closed menu, and runs one without opening the menu', async () => {
+    const run = vi.fn()
+    const { unmount } = render(
+      <ActionBar
+        more={[
+          { label: 'Rebalance', run },
+          { label: 'Submit', disabled: true, run },
+        ]}
+      />,
+    )
+    expect(listSearchableCommands().map(({ title }) => title)).toEqual(['Rebalance'])
+    choose('Rebalance')
+    await waitFor(() => expect(run).toHaveBeenCalledOnce())
+    expect(screen.queryByText('Rebalance')).toBeNull()
+    unmount()
+    expect(listSearchableCommands()).toEqual([])
+  })
+
+  test('opens a form in a closed submenu, and the menu closes after the submit', async () => {
+    render(<ActionBar more={{ label: 'Tools', entries: { label: 'Read', fields: [], onSubmit: () => true } }} />)
+    choose('Read')
+    fireEvent.submit(await screen.findByRole('form', { name: 'Read' }, { timeout: 10_000 }))
+    expect(screen.queryByText('Read')).toBeNull()
   })
 })
 

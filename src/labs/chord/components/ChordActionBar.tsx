@@ -2,13 +2,11 @@ import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type { ChordOperation } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { useStableValue } from '../../../ui/hooks/useStableValue.ts'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import { DhtActionForms, findLatestLookup } from '../../dht/DhtActionForms.tsx'
+import { DhtActionBar, findLatestLookup } from '../../dht/DhtActionBar.tsx'
 import {
   createIdentifierFormField,
   parseIdentifierOrName,
@@ -63,42 +61,36 @@ export function ChordActionBar({ scenario, frame, selected }: ChordActionBarProp
         </Button>
       </form>
     )
+  if (live.length === 0)
+    return (
+      <ActionBar
+        actions={{
+          label: 'Add a node',
+          fields: [{ name: 'node', label: 'Identifier', ...createIdentifierFormField(config.bits), initial: '0' }],
+          onSubmit: ({ node }) =>
+            performActionWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node),
+        }}
+        more={[]}
+      />
+    )
   return (
-    <ActionBar>
-      {live.length === 0 ? (
-        <>
-          {' '}
-          <ActionForm
-            label="Add a node"
-            fields={[{ name: 'node', label: 'Identifier', ...createIdentifierFormField(config.bits), initial: '0' }]}
-            onSubmit={({ node }) =>
-              performActionWithHashedNames({ do: 'create', node: parseIdentifierOrName(node) }, config.bits, node)
-            }
-          />
-          <MoreActionsMenu />
-        </>
-      ) : (
-        <DhtActionForms
-          bits={config.bits}
-          world={frame}
-          live={live}
-          selected={defaultContactNode(frame, live, selected)}
-          keys={DEFAULT_KEYS}
-          hasStabilizationChoice={hasStabilizationChoice}
-          routingChoice={{
-            field: choiceField('routing', 'Routing', ROUTING_OPTIONS, routing),
-            defaultValue: config.routing,
-          }}
-        >
-          <Button
-            title="Run one round of stabilization and other maintenance on every live node"
-            onClick={runMaintenanceOnAllNodes}
-          >
-            Stabilize all nodes
-          </Button>
-        </DhtActionForms>
-      )}
-    </ActionBar>
+    <DhtActionBar
+      bits={config.bits}
+      world={frame}
+      live={live}
+      selected={defaultContactNode(frame, live, selected)}
+      keys={DEFAULT_KEYS}
+      hasStabilizationChoice={hasStabilizationChoice}
+      routingChoice={{
+        field: choiceField('routing', 'Routing', ROUTING_OPTIONS, routing),
+        defaultValue: config.routing,
+      }}
+      maintenance={{
+        label: 'Stabilize all nodes',
+        hint: 'Run one round of stabilization and other maintenance on every live node',
+        run: runMaintenanceOnAllNodes,
+      }}
+    />
   )
 }
 

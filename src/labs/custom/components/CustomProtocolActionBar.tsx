@@ -4,12 +4,9 @@ import { withoutItems } from '../../../engine/text/collections.ts'
 import type { ProtocolCommand } from '../../../protocols/custom/runtime/types.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
-import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
-import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
+import { createPartitionEntry } from '../../../ui/stage/faultEntries.ts'
 import { formatCommandLabel } from '../model/commandLabel.ts'
 import type { CustomProtocolViewModel } from '../model/useCustomProtocolViewModel.ts'
 
@@ -22,62 +19,25 @@ const MAX_LABEL_CHARACTERS = 28
 export function CustomProtocolActionBar({ model: { frame, module } }: { model: CustomProtocolViewModel }) {
   const up = module.nodes.filter((node) => isNodeUp(frame, node))
   const down = withoutItems(module.nodes, up)
-  const createNodeForm = (label: string, nodes: readonly string[], action: { do: string; name?: string }) => ({
-    label,
-    element:
-      nodes.length === 0 ? (
-        <Button key={action.do + action.name} disabled>
-          {label}
-        </Button>
-      ) : (
-        <ActionForm
-          key={action.do + action.name}
-          label={label}
-          fields={[choiceField('node', 'Node', nodes)]}
-          onSubmit={action}
-        />
-      ),
-  })
+  const createNodeForm = (label: string, nodes: readonly string[], action: { do: string; name?: string }) =>
+    nodes.length === 0
+      ? { label, disabled: true }
+      : { label, fields: [choiceField('node', 'Node', nodes)], onSubmit: action }
   const createCommand = ({ name, nodes }: ProtocolCommand) => {
     const label = truncateLabel(formatCommandLabel(name), MAX_LABEL_CHARACTERS)
     const available = nodes.filter((node) => up.includes(node))
     const [node] = available
     if (nodes.length > 1 || node === undefined) return createNodeForm(label, available, { do: 'command', name })
     const run = () => performAction({ do: 'command', node, name })
-    return {
-      label,
-      element: (
-        <Button key={`command${name}`} title={`Run the command ${name} on node ${node}`} onClick={run}>
-          {label}
-        </Button>
-      ),
-    }
+    return { label, hint: `Run the command ${name} on node ${node}`, run }
   }
-  const partition = (
-    <NetworkPartitionForm
-      key="partition"
-      world={frame}
-      prompt="Nodes on one side of the partition"
-      initialSide={module.nodes.slice(0, 1)}
-    />
-  )
-  const createFault = (label: string, nodes: readonly string[], verb: string) => ({
-    label,
-    element: <FaultActions key={verb}>{createNodeForm(label, nodes, { do: verb }).element}</FaultActions>,
-  })
   const actions = [
     ...module.commands.map(createCommand),
-    createFault('Crash a node', up, 'crash'),
-    createFault('Recover a node', down, 'recover'),
-    { label: PARTITION_FORM_LABEL, element: partition },
+    { ...createNodeForm('Crash a node', up, { do: 'crash' }), isFault: true },
+    { ...createNodeForm('Recover a node', down, { do: 'recover' }), isFault: true },
+    createPartitionEntry(frame, module.nodes.slice(0, 1)),
   ]
   const buttonCount =
     sum(actions.slice(0, MAX_BUTTONS), ({ label }) => label.length) <= MAX_BUTTON_CHARACTERS ? MAX_BUTTONS : 1
-  const elements = actions.map(({ element }) => element)
-  return (
-    <ActionBar>
-      {elements.slice(0, buttonCount)}
-      <MoreActionsMenu>{elements.slice(buttonCount)}</MoreActionsMenu>
-    </ActionBar>
-  )
+  return <ActionBar actions={actions.slice(0, buttonCount)} more={actions.slice(buttonCount)} />
 }

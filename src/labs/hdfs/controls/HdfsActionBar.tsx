@@ -5,13 +5,9 @@ import { allHdfsFileNames } from '../../../protocols/hdfs/namenode/writeLeases.t
 import { mapReducePreconditionErrors } from '../../../protocols/mapreduce/preconditions.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField, textField } from '../../../ui/controls/actionFields.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
-import { CrashOrRecoverEntry } from '../../../ui/controls/CrashOrRecoverEntry.tsx'
-import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
+import { createCrashOrRecoverEntry } from '../../../ui/stage/faultEntries.ts'
 import type { HadoopActionBarProps } from '../../mapreduce/controls/JobActionBar.tsx'
 import { listWorkerNames } from '../../mapreduce/model/jobViewModel.ts'
 import { findNamenodeState } from '../../mapreduce/model/nodeStates.ts'
@@ -24,57 +20,56 @@ export function HdfsActionBar({ world, selected }: HadoopActionBarProps) {
   const namenode = findNamenodeState(world)
   const files = namenode ? allHdfsFileNames(namenode) : []
   const clientField = choiceField('client', 'Client', [MAPREDUCE_CLIENT, ...datanodes].filter(isUp))
-  const renderDatanodeForm = (label: string, verb: string, names: readonly string[]) =>
-    names.length > 0 && (
-      <ActionForm label={label} fields={[choiceField('node', 'Datanode', names, selected)]} onSubmit={{ do: verb }} />
-    )
+  const createDatanodeForm = (label: string, verb: string, names: readonly string[]) =>
+    names.length > 0 && {
+      label,
+      isFault: true,
+      fields: [choiceField('node', 'Datanode', names, selected)],
+      onSubmit: { do: verb },
+    }
   const file = choiceField('file', 'File', files)
   const canRebalance = mapReducePreconditionErrors({ do: 'rebalance' }, world).length === 0
   return (
-    <ActionBar>
-      <ActionForm
-        label="Write a file"
-        fields={[
-          clientField,
-          textField('file', 'New file', unusedFileName(world)),
-          integerField('bytes', 'Bytes', [1, LARGE_FILE_LIMITS.bytes], 128),
-        ]}
-        onSubmit={{ do: 'write' }}
-      />
-      {files.length > 0 && (
-        <ActionForm
-          label="Read a file"
-          fields={[
+    <ActionBar
+      actions={[
+        {
+          label: 'Write a file',
+          fields: [
+            clientField,
+            textField('file', 'New file', unusedFileName(world)),
+            integerField('bytes', 'Bytes', [1, LARGE_FILE_LIMITS.bytes], 128),
+          ],
+          onSubmit: { do: 'write' },
+        },
+        files.length > 0 && {
+          label: 'Read a file',
+          fields: [
             clientField,
             file,
             integerField('offset', 'Offset', [0, LARGE_FILE_LIMITS.bytes], 0),
             integerField('length', 'Bytes', [1, LARGE_FILE_LIMITS.bytes], 32),
-          ]}
-          onSubmit={{ do: 'read' }}
-        />
-      )}
-      <MoreActionsMenu>
-        {files.length > 0 && (
-          <>
-            <ActionForm
-              label="Append a record"
-              fields={[clientField, file, integerField('bytes', 'Bytes', [1, MAX_SIMULATED_FILE_CONTENT_BYTES], 16)]}
-              onSubmit={{ do: 'append' }}
-            />
-            <ActionForm label="Delete a file" fields={[clientField, file]} onSubmit={{ do: 'delete' }} />
-            {canRebalance && <Button onClick={() => performAction({ do: 'rebalance' })}>Rebalance</Button>}
-          </>
-        )}
-        <FaultActions>
-          {renderDatanodeForm('Crash a datanode', 'crash', datanodes.filter(isUp))}
-          {renderDatanodeForm(
-            'Recover a datanode',
-            'recover',
-            datanodes.filter((name) => !isUp(name)),
-          )}
-        </FaultActions>
-        <CrashOrRecoverEntry world={world} node={NAMENODE} name="the namenode" />
-      </MoreActionsMenu>
-    </ActionBar>
+          ],
+          onSubmit: { do: 'read' },
+        },
+      ]}
+      more={[
+        files.length > 0 && [
+          {
+            label: 'Append a record',
+            fields: [clientField, file, integerField('bytes', 'Bytes', [1, MAX_SIMULATED_FILE_CONTENT_BYTES], 16)],
+            onSubmit: { do: 'append' },
+          },
+          { label: 'Delete a file', fields: [clientField, file], onSubmit: { do: 'delete' } },
+          canRebalance && { label: 'Rebalance', run: () => performAction({ do: 'rebalance' }) },
+        ],
+        createDatanodeForm('Crash a datanode', 'crash', datanodes.filter(isUp)),
+        createDatanodeForm(
+          'Recover a datanode',
+          'recover',
+          datanodes.filter((name) => !isUp(name)),
+        ),
+        createCrashOrRecoverEntry(world, NAMENODE, 'the namenode'),
+      ]}
+    />
   )
 }

@@ -8,7 +8,7 @@ import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { fetchTextFile } from '../../../store/loading/scenarioFiles.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notices.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { CloseMoreActionsMenuContext } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { CloseMoreActionsMenuContext, useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { contentsOfJobInputFiles, totalBytesOfFiles } from '../jobSizes.ts'
 import { isWordCountJob, urlSegmentForFile } from '../pages/word-counts/inputUrl.ts'
@@ -22,9 +22,11 @@ const WORD_MODES = {
   plain: { label: 'Ignore', hint: '“It”, “it” and “it,” count as the same word. “e-mail” counts as two words.' },
 }
 
+export const EDIT_TEXT_LABEL = 'Edit the text'
+
 /** A popup that runs the job on another text. The user can type it, open a file, or pick a built-in text. */
 export function InputTextMenu() {
-  const [open, setOpen] = useState(false)
+  const { open, onOpenChange: setOpen } = useActionFormOpenState(EDIT_TEXT_LABEL)
   const scenario = useMapReduceScenario()
   const config = scenario?.config
   const hasOwnFunctions = config !== undefined && config.job !== 'wordcount'
@@ -62,7 +64,7 @@ export function InputTextMenu() {
     runWhenLoaded(file.name, readTextFile(file, MAPREDUCE_LIMITS.bytes))
   }
   return (
-    <Popup trigger={<Button>Edit the text</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
+    <Popup trigger={<Button>{EDIT_TEXT_LABEL}</Button>} open={open} onOpenChange={setOpen} aria-label="Input text">
       <form className={`${styles.form} ${styles.text}`} onSubmit={paste}>
         <label>
           <span>{hasOwnFunctions ? 'Input text for your functions' : 'Text to count'}</span>

@@ -1,5 +1,5 @@
 import { Play } from 'lucide-react'
-import { use, useState } from 'react'
+import { use, useEffect, useEffectEvent, useState } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
@@ -11,23 +11,22 @@ import { readJobOutput } from '../../../protocols/mapreduce/result.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useFollowedWord } from '../../../store/view.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { CrashOrRecoverEntry } from '../../../ui/controls/CrashOrRecoverEntry.tsx'
-import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
-import { CloseMoreActionsMenuContext, MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { CloseMoreActionsMenuContext, useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
+import { createCrashOrRecoverEntry } from '../../../ui/stage/faultEntries.ts'
 import { WordToFollowPicker } from '../follow-word/FollowedWordPane.tsx'
 import { useNounForJobKeys } from '../follow-word/useNounForJobKeys.ts'
-import { JobEditorButton } from '../functions/JobEditorButton.tsx'
+import { EDIT_JOB_LABEL, JobEditorButton } from '../functions/JobEditorButton.tsx'
+import { openJobEditor } from '../functions/OnDemandJobEditor.tsx'
 import { listWorkerNames } from '../model/jobViewModel.ts'
 import { findClientState, hdfsBlocksByFile } from '../model/nodeStates.ts'
 import { isWordCountJob, urlSegmentForJobOutput, urlSegmentForWordCountJob } from '../pages/word-counts/inputUrl.ts'
-import { PrerecordedJobCommandsPopup } from '../recorded/PrerecordedJobCommandsPopup.tsx'
+import { PrerecordedJobCommandsPopup, SHOW_COMMANDS_LABEL } from '../recorded/PrerecordedJobCommandsPopup.tsx'
 import { useMapReduceScenario } from '../typedRun.ts'
-import { InputTextMenu } from './InputTextMenu.tsx'
+import { EDIT_TEXT_LABEL, InputTextMenu } from './InputTextMenu.tsx'
 import { DEFAULT_SLOWDOWN_FACTOR } from './nodeActions.ts'
 
 export interface HadoopActionBarProps {
@@ -45,66 +44,68 @@ export function JobActionBar({ world, selected }: HadoopActionBarProps) {
   const recorded = scenario && prerecordedJobOf(scenario.config)
   const canSubmit = mapReducePreconditionErrors({ do: 'submit' }, world).length === 0
   const workerField = choiceField('node', 'Worker', live, selected)
-  const faultControls = live.length > 0 && (
-    <FaultActions>
-      <ActionForm label="Crash a worker" fields={[workerField]} onSubmit={{ do: 'crash' }} />
-      <ActionForm
-        label="Slow down a worker"
-        fields={[workerField, integerField('factor', 'Slowdown factor', [1, 100], DEFAULT_SLOWDOWN_FACTOR)]}
-        onSubmit={{ do: 'slow' }}
-      />
-    </FaultActions>
-  )
+  const faults = live.length > 0 && [
+    { label: 'Crash a worker', isFault: true, fields: [workerField], onSubmit: { do: 'crash' } },
+    {
+      label: 'Slow down a worker',
+      isFault: true,
+      fields: [workerField, integerField('factor', 'Slowdown factor', [1, 100], DEFAULT_SLOWDOWN_FACTOR)],
+      onSubmit: { do: 'slow' },
+    },
+  ]
   // In a challenge, the user must reach the goal by injecting faults. So the fault buttons replace the button that
   // edits the input text.
   const isChallenge = scenario?.goal !== undefined
-  const inputControl = scenario && needsNamedFiles(scenario.config) ? <JobEditorButton /> : <InputTextMenu />
+  const followLabel = `Follow a ${useNounForJobKeys()}`
+  const followWord = { label: followLabel, element: <FollowWordMenu label={followLabel} /> }
+  const editJob = { label: EDIT_JOB_LABEL, element: <JobEditorButton />, run: () => openJobEditor('edit') }
+  const editText = { label: EDIT_TEXT_LABEL, element: <InputTextMenu /> }
+  const editInput = scenario && needsNamedFiles(scenario.config) ? editJob : editText
+  const input =
+    recorded && !(recorded.python ?? recorded.program)
+      ? { label: SHOW_COMMANDS_LABEL, element: <PrerecordedJobCommandsPopup job={recorded} /> }
+      : editInput
   return (
-    <ActionBar layerActions={<FollowWordMenu />}>
-      {isChallenge
-        ? faultControls
-        : hasJob && (
-            <>
-              {recorded && !(recorded.python ?? recorded.program) ? (
-                <PrerecordedJobCommandsPopup job={recorded} />
-              ) : (
-                inputControl
-              )}
-              <FollowWordMenu />
-            </>
-          )}
-      {canSubmit && (
-        <Button onClick={() => performAction({ do: 'submit' })}>
-          <Play size={15} />
-          Run the job
-        </Button>
-      )}
-      {hasJob && (recorded || client.phase === 'done') && scenario && (
-        <Button
-          onClick={() => {
-            location.hash = `/mapreduce/result/${resultPathOf(scenario, world)}`
-          }}
-        >
-          Show the result
-        </Button>
-      )}
-      <MoreActionsMenu>
-        {isChallenge ? <FollowWordMenu /> : faultControls}
-        {files.length > 0 && (
-          <ActionForm
-            label="Read a file"
-            fields={[
-              choiceField('file', 'File', files),
-              integerField('offset', 'Offset (bytes)', [0, 20_000_000], 0),
-              integerField('length', 'Length (bytes)', [1, 20_000_000], 16),
-            ]}
-            onSubmit={{ do: 'read', client: MAPREDUCE_CLIENT }}
-          />
-        )}
-        {hasJob && !recorded && <JobEditorButton />}
-      </MoreActionsMenu>
-      <CrashOrRecoverEntry world={world} node={MAPREDUCE_MASTER} name="the master" />
-    </ActionBar>
+    <ActionBar
+      layerActions={followWord}
+      actions={[
+        isChallenge ? faults : hasJob && [input, followWord],
+        canSubmit && {
+          label: 'Run the job',
+          button: {
+            children: (
+              <>
+                <Play size={15} />
+                Run the job
+              </>
+            ),
+          },
+          run: () => performAction({ do: 'submit' }),
+        },
+        hasJob &&
+          (recorded !== undefined || client.phase === 'done') &&
+          scenario && {
+            label: 'Show the result',
+            run: () => {
+              location.hash = `/mapreduce/result/${resultPathOf(scenario, world)}`
+            },
+          },
+      ]}
+      more={[
+        isChallenge ? followWord : faults,
+        files.length > 0 && {
+          label: 'Read a file',
+          fields: [
+            choiceField('file', 'File', files),
+            integerField('offset', 'Offset (bytes)', [0, 20_000_000], 0),
+            integerField('length', 'Length (bytes)', [1, 20_000_000], 16),
+          ],
+          onSubmit: { do: 'read', client: MAPREDUCE_CLIENT },
+        },
+        hasJob && !recorded && editJob,
+        createCrashOrRecoverEntry(world, MAPREDUCE_MASTER, 'the master'),
+      ]}
+    />
   )
 }
 
@@ -131,29 +132,26 @@ function resultPathOf(scenario: MapReduceScenario, world: World<MapReduceState>)
 }
 
 /** A popup in which the user picks a word to follow through the job. */
-function FollowWordMenu() {
-  const [open, setOpen] = useState(false)
+function FollowWordMenu({ label }: { label: string }) {
+  const { open, onOpenChange } = useActionFormOpenState(label)
   const followed = useFollowedWord()
   const noun = useNounForJobKeys()
   const closeMenu = use(CloseMoreActionsMenuContext)
   // The word that was followed when the popup opened.
   const [wordAtOpening, setWordAtOpening] = useState(followed)
-  const [before, setBefore] = useState(followed)
-  if (before !== followed) {
-    setBefore(followed)
-    setOpen(false)
-  }
+  const close = useEffectEvent(() => onOpenChange(false))
+  useEffect(() => {
+    if (followed !== wordAtOpening) close()
+  }, [followed, wordAtOpening])
   return (
     <Popup
       open={open}
-      onOpenChange={(isOpen) => {
-        setOpen(isOpen)
-        if (isOpen) setWordAtOpening(followed)
-      }}
+      onOpenChange={onOpenChange}
+      onOpenAutoFocus={() => setWordAtOpening(followed)}
       // A menu around this popup would hide the chosen word in the figure.
       onCloseAutoFocus={() => followed !== wordAtOpening && closeMenu?.()}
       aria-label={`Choose a ${noun} to follow`}
-      trigger={<Button>Follow a {noun}</Button>}
+      trigger={<Button>{label}</Button>}
     >
       <WordToFollowPicker />
     </Popup>

@@ -2,8 +2,10 @@ import { Suspense, use, useState } from 'react'
 import { findTeacherAccess } from '../../../store/drafts/teacherAccess.ts'
 import { pausePlayback } from '../../../store/player/player.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { CloseMoreActionsMenuContext } from '../../../ui/menus/MoreActionsMenu.tsx'
+import { CloseMoreActionsMenuContext } from '../../../ui/controls/openActionForm.ts'
 import { LazyJobEditorDialog, openJobEditor } from './OnDemandJobEditor.tsx'
+
+export const EDIT_JOB_LABEL = 'Edit the job'
 
 /** Opens the editor for the job's functions and input files. */
 export function JobEditorButton() {
@@ -26,7 +28,7 @@ export function JobEditorButton() {
   return (
     <>
       <Button aria-haspopup="dialog" onClick={open}>
-        Edit the job
+        {EDIT_JOB_LABEL}
       </Button>
       <Suspense>{isOpen && <LazyJobEditorDialog onClose={close} />}</Suspense>
     </>

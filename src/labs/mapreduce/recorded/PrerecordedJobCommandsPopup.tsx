@@ -1,6 +1,7 @@
 import { Fragment } from 'react'
 import type { PrerecordedJob } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import styles from './PrerecordedJobCommandsPopup.module.css'
 
@@ -10,14 +11,17 @@ export const explainWhyRecordedJobIsFixed = ({ python, program }: PrerecordedJob
     ? 'This run replays your Python job. To change its input, mappers, reducers, partitioner or combiner, click “Edit the job” and run it again.'
     : 'A recorded job cannot run its commands again, so its input, mappers, reducers, partitioner and combiner are fixed.'
 
+export const SHOW_COMMANDS_LABEL = 'Show the commands'
+
 /**
  * A popup that shows the commands of a prerecorded job as text. It replaces the text and job editors, because a
  * prerecorded job cannot be edited.
  */
 export function PrerecordedJobCommandsPopup({ job }: { job: PrerecordedJob }) {
+  const openState = useActionFormOpenState(SHOW_COMMANDS_LABEL)
   const jobs = [job, ...(job.later_jobs ?? [])]
   return (
-    <Popup trigger={<Button>Show the commands</Button>} aria-label="Commands of the recorded job">
+    <Popup {...openState} trigger={<Button>{SHOW_COMMANDS_LABEL}</Button>} aria-label="Commands of the recorded job">
       <div className={styles.commands}>
         {jobs.map((each, i) => (
           <Fragment key={i}>

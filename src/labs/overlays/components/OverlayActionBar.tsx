@@ -1,7 +1,5 @@
-import { Button } from '../../../ui/controls/Button.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
-import { DhtActionForms } from '../../dht/DhtActionForms.tsx'
+import { DhtActionBar } from '../../dht/DhtActionBar.tsx'
 import { runMaintenanceOnAllNodes } from '../../dht/maintenance.ts'
 import { getOverlayNodeStatus } from '../model/nodeStatus.ts'
 import type { OverlayViewModel } from '../model/overlayViewModel.ts'
@@ -11,23 +9,19 @@ import { isRequestTargetAKey } from '../model/requestProgress.ts'
 export function OverlayActionBar({ model: { frame, ids, rules, focusedNode, request } }: { model: OverlayViewModel }) {
   const live = ids.filter((id) => getOverlayNodeStatus(frame, id) === 'member')
   const key = request && isRequestTargetAKey(request) ? request.task.key : Math.floor((5 / 16) * 2 ** rules.bits)
+  if (live.length === 0) return <ActionBar more={[]} />
   return (
-    <ActionBar>
-      {live.length === 0 ? (
-        <MoreActionsMenu />
-      ) : (
-        <DhtActionForms
-          bits={rules.bits}
-          world={frame}
-          live={live}
-          selected={focusedNode}
-          keys={{ sought: key, stored: key }}
-        >
-          <Button title="Every live node runs repair() once" onClick={runMaintenanceOnAllNodes}>
-            Repair all nodes
-          </Button>
-        </DhtActionForms>
-      )}
-    </ActionBar>
+    <DhtActionBar
+      bits={rules.bits}
+      world={frame}
+      live={live}
+      selected={focusedNode}
+      keys={{ sought: key, stored: key }}
+      maintenance={{
+        label: 'Repair all nodes',
+        hint: 'Every live node runs repair() once',
+        run: runMaintenanceOnAllNodes,
+      }}
+    />
   )
 }

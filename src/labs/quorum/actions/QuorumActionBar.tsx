@@ -14,7 +14,6 @@ import {
 } from '../../../protocols/quorum/votes.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import {
   type ActionFormField,
   type ActionFormValues,
@@ -22,14 +21,11 @@ import {
   choiceField,
   textField,
 } from '../../../ui/controls/actionFields.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
-import { useActionFormOpenState } from '../../../ui/controls/openActionForm.ts'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
-import { ActionBar, NetworkPartitionForm, PARTITION_FORM_LABEL } from '../../../ui/stage/ActionBar.tsx'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
+import { createPartitionEntry } from '../../../ui/stage/faultEntries.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { openQuorumSliders } from '../sliders/sliderRun.ts'
-import type { QuorumRun } from '../typedRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { suggestQuorumRequest } from './requestActions.ts'
 import { useIsDrawingPartition } from './useIsDrawingPartition.ts'
@@ -83,6 +79,7 @@ function partitionSideFields(frame: Frame, { nodes }: QuorumConfig): ActionFormF
 export function QuorumActionBar() {
   const opened = useQuorumRun()
   const { canBuild } = usePermissions()
+  const isDrawingPartition = useIsDrawingPartition()
   if (opened === undefined) return null
   const { frame, scenario } = opened
   const { config } = scenario
@@ -95,75 +92,62 @@ export function QuorumActionBar() {
     showErrorNotice(`Cannot run ${action.do}()`, formatErrorSentences(errors), { clearsOnStep: true })
     return false
   }
+  const partition = createPartitionEntry(frame, config.nodes.slice(Math.ceil(config.nodes.length / 2)), {
+    prompt: 'Select the nodes on one side of the partition, or draw a line between nodes',
+    healHint: 'End the partition, so that all nodes can communicate again',
+    submitLabel: () => 'Partition',
+    // While the form is open, the user may draw a partition line across the figure instead. Drawing the line closes
+    // the form, and keeps it from reappearing when the partition heals.
+    open: isDrawingPartition,
+    onOpenChange: (isOpen) => useIsDrawingPartition.setState(isOpen),
+  })
   return (
     <ActionBar
-      primaryActions={
-        canBuild && (
-          <Button title="Set N, W and R, and click replicas to choose both quorums" onClick={openQuorumSliders}>
-            Choose the quorums
-          </Button>
-        )
-      }
-    >
-      <ActionForm
-        label="Write a value"
-        submitLabel={() => 'Write'}
-        fields={[
-          textField('client', 'Client', writer),
-          ...sides,
-          textField('key', 'Key', key),
-          textField('value', 'Value', value),
-          ...createQuorumSizeFormFields('w', config),
-        ]}
-        onSubmit={({ w, ...values }) =>
-          submit({ do: 'put', ...trimValues(values), ...parseQuorumSizeFormField('w', w) })
-        }
-      />
-      <ActionForm
-        label="Read a key"
-        submitLabel={() => 'Read'}
-        fields={[
-          textField('client', 'Client', reader),
-          ...sides,
-          textField('key', 'Key', key),
-          ...createQuorumSizeFormFields('r', config),
-          // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current key's
-          // replicas.
-          checkboxesField(
-            'from',
-            'Replicas to ask first (default: all)',
-            distinctItems([...replicas, ...config.nodes]),
-          ),
-        ]}
-        onSubmit={({ from, r, ...values }) => {
-          const first = from ? { from: from.split(',') } : {}
-          return submit({ do: 'get', ...trimValues(values), ...first, ...parseQuorumSizeFormField('r', r) })
-        }}
-      />
-      <PartitionAction {...opened} />
-      <MoreActionsMenu />
-    </ActionBar>
-  )
-}
-
-/** Splits the network in two, using a form or a line drawn across the figure. */
-function PartitionAction({ frame, scenario: { config } }: QuorumRun) {
-  const armed = useIsDrawingPartition()
-  const { open, onOpenChange } = useActionFormOpenState(PARTITION_FORM_LABEL)
-  return (
-    <NetworkPartitionForm
-      world={frame}
-      prompt="Select the nodes on one side of the partition, or draw a line between nodes"
-      initialSide={config.nodes.slice(Math.ceil(config.nodes.length / 2))}
-      healHint="End the partition, so that all nodes can communicate again"
-      submitLabel={() => 'Partition'}
-      // `armed` is true while the user may draw a partition line across the figure. Drawing the line sets it to false.
-      // This closes the form, and keeps it from reappearing when the partition heals.
-      open={open && armed}
-      onOpenChange={(on) => {
-        onOpenChange(on)
-        useIsDrawingPartition.setState(on)
-      }}
+      primary={[
+        canBuild && {
+          label: 'Choose the quorums',
+          hint: 'Set N, W and R, and click replicas to choose both quorums',
+          run: openQuorumSliders,
+        },
+      ]}
+      actions={[
+        {
+          label: 'Write a value',
+          submitLabel: () => 'Write',
+          fields: [
+            textField('client', 'Client', writer),
+            ...sides,
+            textField('key', 'Key', key),
+            textField('value', 'Value', value),
+            ...createQuorumSizeFormFields('w', config),
+          ],
+          onSubmit: ({ w, ...values }) =>
+            submit({ do: 'put', ...trimValues(values), ...parseQuorumSizeFormField('w', w) }),
+        },
+        {
+          label: 'Read a key',
+          submitLabel: () => 'Read',
+          fields: [
+            textField('client', 'Client', reader),
+            ...sides,
+            textField('key', 'Key', key),
+            ...createQuorumSizeFormFields('r', config),
+            // The user may enter a key that is stored on other nodes, so list all nodes, starting with the current key's
+            // replicas.
+            checkboxesField(
+              'from',
+              'Replicas to ask first (default: all)',
+              distinctItems([...replicas, ...config.nodes]),
+            ),
+          ],
+          onSubmit: ({ from, r, ...values }) => {
+            const first = from ? { from: from.split(',') } : {}
+            return submit({ do: 'get', ...trimValues(values), ...first, ...parseQuorumSizeFormField('r', r) })
+          },
+        },
+        partition,
+      ]}
+      more={[]}
     />
   )
 }

@@ -1,12 +1,9 @@
 import { findByName } from '../../../engine/text/collections.ts'
 import { findRaftLeader } from '../../../protocols/raft/cluster.ts'
 import { performAction } from '../../../store/session/performAction.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { checkboxesField, choiceField, textField } from '../../../ui/controls/actionFields.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
-import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
-import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
+import { createPartitionEntry } from '../../../ui/stage/faultEntries.ts'
 import type { RaftServerViewModel, RaftViewModel } from '../model/raftViewModel.ts'
 import { getRaftTimerMenuItems, suggestValueToWrite } from './menuItems.ts'
 
@@ -29,37 +26,28 @@ export function RaftActionBar({ model }: { model: RaftViewModel }) {
   const membersLabel = `Voting members (currently ${members.length} of ${servers.length} servers)`
   const minority = [config.clients[0], ...config.servers.slice(0, Math.floor(servers.length / 2))]
   return (
-    <ActionBar>
-      <ActionForm
-        label="Write a value"
-        fields={[...requestFields, textField('value', 'Value', suggestValueToWrite(model))]}
-        onSubmit={{ do: 'put' }}
-      />
-      <FaultActions>
-        <ActionForm label="Crash a server" fields={serverFields(leader.name)} onSubmit={{ do: 'crash' }} />
-      </FaultActions>
-      <NetworkPartitionForm
-        world={frame}
-        prompt="Nodes on one side of the partition"
-        initialSide={minority}
-        hasShortLabels
-      />
-      <MoreActionsMenu>
-        <ActionForm label="Read a value" fields={requestFields} onSubmit={{ do: 'get' }} />
-        <ActionForm
-          label="Change the members"
-          fields={[
+    <ActionBar
+      actions={[
+        {
+          label: 'Write a value',
+          fields: [...requestFields, textField('value', 'Value', suggestValueToWrite(model))],
+          onSubmit: { do: 'put' },
+        },
+        { label: 'Crash a server', isFault: true, fields: serverFields(leader.name), onSubmit: { do: 'crash' } },
+        createPartitionEntry(frame, minority, { healLabel: 'Heal' }),
+      ]}
+      more={[
+        { label: 'Read a value', fields: requestFields, onSubmit: { do: 'get' } },
+        {
+          label: 'Change the members',
+          fields: [
             { ...checkboxesField('members', membersLabel, config.servers, members.join(',')), hint: MEMBERS_HINT },
-          ]}
-          onSubmit={({ members }) => performAction({ do: 'change', members: members ? members.split(',') : [] })}
-          submitLabel={() => 'Request membership change'}
-        />
-        {getRaftTimerMenuItems(model).map((item) => (
-          <Button key={item.label} title={item.hint} onClick={() => item.run()}>
-            {item.label}
-          </Button>
-        ))}
-      </MoreActionsMenu>
-    </ActionBar>
+          ],
+          onSubmit: ({ members }) => performAction({ do: 'change', members: members ? members.split(',') : [] }),
+          submitLabel: () => 'Request membership change',
+        },
+        getRaftTimerMenuItems(model),
+      ]}
+    />
   )
 }

@@ -6,16 +6,16 @@ import { getCachedBuiltInScenario } from '../../../store/loading/builtInScenario
 import { builtInScenarioNameOf } from '../../../store/session/openRun.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { useChosenNode } from '../../../store/view.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField } from '../../../ui/controls/actionFields.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
-import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
-import { ActionBar, NetworkPartitionForm } from '../../../ui/stage/ActionBar.tsx'
+import type { ActionEntries, CommandEntry } from '../../../ui/menus/actionEntries.ts'
+import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
+import { createPartitionEntry } from '../../../ui/stage/faultEntries.ts'
 import { withChangedSparkConfig } from '../editor/editedSparkScenario.ts'
-import { ProgramEditorButton } from '../editor/ProgramEditorButton.tsx'
+import { ProgramEditorButton, useProgramToOpenInEditor } from '../editor/ProgramEditorButton.tsx'
 import type { SparkRun } from '../typedRun.ts'
 import { editSparkScenario, useSparkRun } from '../typedRun.ts'
+
+const EDIT_LABEL = 'Edit the program'
 
 /**
  * Pairs of built-in scenarios that differ only in `cache()`. The button opens the other scenario instead of editing the
@@ -27,7 +27,7 @@ const COUNTERPARTS: Readonly<Record<string, string>> = {
 }
 
 /** Returns the button that removes `cache()` from the program or puts it back, if the program allows either. */
-function createCacheToggleAction(opened: SparkRun): { readonly label: string; run(): void } | undefined {
+function createCacheToggleAction(opened: SparkRun): CommandEntry | undefined {
   const { lab, config } = opened.scenario
   const { program, recording } = config
   // A changed Python program would have to run again, which only the editor does.
@@ -54,33 +54,34 @@ export function SparkActionBar() {
   const { frame, scenario } = run
   const { config } = scenario
   const executors = sparkExecutorNames(config)
-  const renderExecutorForm = (label: string, action: string, status: 'up' | 'crashed') => {
+  const createExecutorForm = (label: string, action: string, status: 'up' | 'crashed'): ActionEntries => {
     const names = executors.filter((name) => frame.status(name) === status)
-    if (names.length === 0) return <Button disabled>{label}</Button>
+    if (names.length === 0) return { label, isFault: true, disabled: true }
     const fields = [choiceField('node', 'Executor', names, selected)]
-    return <ActionForm label={label} fields={fields} onSubmit={{ do: action }} />
+    return { label, isFault: true, fields, onSubmit: { do: action } }
   }
   const isEditable = scenario.goal === undefined
   const cacheSwitch = isEditable ? createCacheToggleAction(run) : undefined
   const { status } = sparkDriverOf(frame)
   return (
-    <ActionBar primaryActions={isEditable && <ProgramEditorButton label="Edit the program" />}>
-      <FaultActions>{renderExecutorForm('Crash', 'crash', 'up')}</FaultActions>
-      {cacheSwitch && <Button onClick={() => cacheSwitch.run()}>{cacheSwitch.label}</Button>}
-      <MoreActionsMenu>
-        <FaultActions>{renderExecutorForm('Recover an executor', 'recover', 'crashed')}</FaultActions>
-        <NetworkPartitionForm
-          world={frame}
-          prompt="Nodes on one side of the network partition"
-          initialSide={executors.slice(0, 1)}
-        />
-        <Button
-          disabled={status === 'running' || !isNodeUp(frame, SPARK_DRIVER_ADDRESS)}
-          onClick={() => performAction({ do: 'submit' })}
-        >
-          {status === 'idle' ? 'Run the program' : 'Run the program again'}
-        </Button>
-      </MoreActionsMenu>
-    </ActionBar>
+    <ActionBar
+      primary={
+        isEditable && {
+          label: EDIT_LABEL,
+          element: <ProgramEditorButton label={EDIT_LABEL} />,
+          run: () => useProgramToOpenInEditor.setState(config.program),
+        }
+      }
+      actions={[createExecutorForm('Crash', 'crash', 'up'), cacheSwitch]}
+      more={[
+        createExecutorForm('Recover an executor', 'recover', 'crashed'),
+        createPartitionEntry(frame, executors.slice(0, 1), { prompt: 'Nodes on one side of the network partition' }),
+        {
+          label: status === 'idle' ? 'Run the program' : 'Run the program again',
+          disabled: status === 'running' || !isNodeUp(frame, SPARK_DRIVER_ADDRESS),
+          run: () => performAction({ do: 'submit' }),
+        },
+      ]}
+    />
   )
 }

@@ -4,8 +4,6 @@ import type { ThreadsNodeState } from '../../../protocols/threads/state.ts'
 import { useHasRunEnded } from '../../../store/player/runEnd.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { useSetViewToggle } from '../../../store/view.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -59,40 +57,30 @@ function Stage({ opened }: { opened: LoadedRun<ThreadsNodeState, unknown> }) {
       tableView={<ThreadsTables survey={survey} />}
       actions={
         <ActionBar
-          primaryActions={
-            <>
-              <span>Run next:</span>
-              {code.threads.map((name) => (
-                // Uses aria-disabled, so that the button keeps the focus when its thread blocks.
-                <Button
-                  key={name}
-                  aria-label={`Run thread ${name}`}
-                  aria-disabled={!ready.includes(name)}
-                  onClick={() => ready.includes(name) && runNextLineOfThread(name)}
-                >
-                  {name}
-                </Button>
-              ))}
-            </>
+          primary={[
+            { element: <span>Run next:</span> },
+            code.threads.map((name) => ({
+              label: `Run thread ${name}`,
+              run: ready.includes(name) ? () => runNextLineOfThread(name) : undefined,
+              // Uses aria-disabled, so that the button keeps the focus when its thread blocks.
+              button: { children: name, 'aria-label': `Run thread ${name}`, 'aria-disabled': !ready.includes(name) },
+            })),
+          ]}
+          more={
+            !isChallenge && [
+              {
+                label: 'Run at random',
+                hint: 'Let the scheduler pick threads at random from now on',
+                disabled: ready.length === 0,
+                run: scheduleThreadsRandomly,
+              },
+              panel && {
+                label: showsInterleavings ? 'Show this interleaving' : 'Show all interleavings',
+                run: () => setToggle('orders', !showsInterleavings),
+              },
+            ]
           }
-        >
-          <MoreActionsMenu>
-            {!isChallenge && (
-              <Button
-                title="Let the scheduler pick threads at random from now on"
-                disabled={ready.length === 0}
-                onClick={scheduleThreadsRandomly}
-              >
-                Run at random
-              </Button>
-            )}
-            {panel && !isChallenge && (
-              <Button onClick={() => setToggle('orders', !showsInterleavings)}>
-                {showsInterleavings ? 'Show this interleaving' : 'Show all interleavings'}
-              </Button>
-            )}
-          </MoreActionsMenu>
-        </ActionBar>
+        />
       }
     >
       {panel && (

@@ -1,9 +1,6 @@
 import { WEB_TIERS_USERS, type WebTiersConfig } from '../../../protocols/tiers/config.ts'
 import { getAllCacheReplicas } from '../../../protocols/tiers/names.ts'
-import { ActionForm } from '../../../ui/controls/ActionForm.tsx'
 import { choiceField, integerField } from '../../../ui/controls/actionFields.ts'
-import { FaultActions } from '../../../ui/controls/FaultActions.tsx'
-import { MoreActionsMenu } from '../../../ui/menus/MoreActionsMenu.tsx'
 import { ActionBar } from '../../../ui/stage/ActionBar.tsx'
 
 /** The actions that the user can perform at any step: request or update a page, and stall, clear or crash a replica. */
@@ -14,18 +11,16 @@ export function WebTiersActionBar({ config }: { config: WebTiersConfig }) {
   ]
   const replicaFields = [choiceField('node', 'Replica', getAllCacheReplicas(config), '1a')]
   return (
-    <ActionBar>
-      <ActionForm label="Request a page" fields={requestFields} onSubmit={{ do: 'request' }} />
-      <FaultActions>
-        <ActionForm label="Slow down a replica" fields={replicaFields} onSubmit={{ do: 'stall' }} />
-      </FaultActions>
-      <MoreActionsMenu>
-        <ActionForm label="Update a page" fields={requestFields} onSubmit={{ do: 'update' }} />
-        <FaultActions>
-          <ActionForm label="Clear a cache" fields={replicaFields} onSubmit={{ do: 'clear' }} />
-          <ActionForm label="Crash a replica" fields={replicaFields} onSubmit={{ do: 'crash' }} />
-        </FaultActions>
-      </MoreActionsMenu>
-    </ActionBar>
+    <ActionBar
+      actions={[
+        { label: 'Request a page', fields: requestFields, onSubmit: { do: 'request' } },
+        { label: 'Slow down a replica', isFault: true, fields: replicaFields, onSubmit: { do: 'stall' } },
+      ]}
+      more={[
+        { label: 'Update a page', fields: requestFields, onSubmit: { do: 'update' } },
+        { label: 'Clear a cache', isFault: true, fields: replicaFields, onSubmit: { do: 'clear' } },
+        { label: 'Crash a replica', isFault: true, fields: replicaFields, onSubmit: { do: 'crash' } },
+      ]}
+    />
   )
 }

@@ -93,21 +93,18 @@ export function DhtComparisonControls({ state, comparison, onChange }: DhtCompar
       </div>
       <Button onClick={() => onChange({ key: nextKey })}>Look up another key</Button>
       <DhtMetricDefinitions lookups={comparison?.runs ?? []} />
-      <MoreActionsMenu>
-        <NameField label="From" {...bindName('from')} />
-        <NameField label="Key" {...bindName('key')} />
-        {comparison?.runs.map((lookup) => (
-          <Button
-            key={lookup.name}
-            data-open-run={lookup.name}
-            onClick={() =>
-              location.assign(linkToScenario(createLookupScenario(lookup, comparison.networks.fail)) ?? location.hash)
-            }
-          >
-            Step through this lookup in {getDhtDisplayName(lookup.name)}
-          </Button>
-        ))}
-      </MoreActionsMenu>
+      <MoreActionsMenu
+        entries={[
+          { element: <NameField label="From" {...bindName('from')} /> },
+          { element: <NameField label="Key" {...bindName('key')} /> },
+          comparison?.runs.map((lookup) => ({
+            label: `Step through this lookup in ${getDhtDisplayName(lookup.name)}`,
+            button: { 'data-open-run': lookup.name },
+            run: () =>
+              location.assign(linkToScenario(createLookupScenario(lookup, comparison.networks.fail)) ?? location.hash),
+          })),
+        ]}
+      />
     </>
   )
 }

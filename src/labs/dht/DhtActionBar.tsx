@@ -1,16 +1,15 @@
-import { type ReactNode, useMemo, useState } from 'react'
+import { useMemo, useState } from 'react'
 import type { World } from '../../engine/kernel/world.ts'
 import { type DhtId, inHalfOpenInterval } from '../../protocols/dht/identifiers.ts'
 import type { DhtOperation } from '../../protocols/dht/lookupResults.ts'
-import { ActionForm } from '../../ui/controls/ActionForm.tsx'
 import {
   type ActionFormField,
   type ActionFormValues,
   choiceField,
   integerField,
 } from '../../ui/controls/actionFields.ts'
-import { FaultActions } from '../../ui/controls/FaultActions.tsx'
-import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
+import type { CommandEntry } from '../../ui/menus/actionEntries.ts'
+import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
   createIdentifierFormField,
@@ -28,7 +27,7 @@ const STABILIZATION_OPTIONS = [
   { value: 'manual', text: 'Manual' },
 ] as const
 
-interface DhtActionFormsProps {
+interface DhtActionBarProps {
   bits: number
   world: World
   /** The live nodes that have joined, in ascending order. */
@@ -43,12 +42,12 @@ interface DhtActionFormsProps {
   routingChoice?: { readonly field: ActionFormField; readonly defaultValue: string }
   /** Whether the user chooses between automatic and manual stabilization after a join. */
   hasStabilizationChoice?: boolean
-  /** The lab's own entries in the "More actions" menu. */
-  children?: ReactNode
+  /** The lab's own entry in the More menu. */
+  maintenance: CommandEntry
 }
 
 /** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
-export function DhtActionForms({
+export function DhtActionBar({
   bits,
   world,
   live,
@@ -56,8 +55,8 @@ export function DhtActionForms({
   keys,
   routingChoice,
   hasStabilizationChoice,
-  children,
-}: DhtActionFormsProps) {
+  maintenance,
+}: DhtActionBarProps) {
   const [lastStabilization, setLastStabilization] = useState<string>()
   const freeId = suggestFreeIdentifier(world, live, 2 ** bits)
   const first = selected !== undefined && live.includes(selected) ? selected : live[0]
@@ -109,46 +108,41 @@ export function DhtActionForms({
     return performActionWithHashedNames(action, bits, node)
   }
   return (
-    <>
-      <ActionForm
-        label="Look up a key"
-        fields={[
-          keyField(latest?.key ?? keys.sought),
-          startField(start),
-          ...(routingChoice ? [routingChoice.field] : []),
-        ]}
-        onSubmit={sendRequest('lookup')}
-      />
-      <ActionForm
-        label="Add a node"
-        fields={[
-          idField('node', 'New node', freeId),
-          liveNodeField('via', 'Join through node', first),
-          ...(hasStabilizationChoice
-            ? [choiceField('stabilization', 'Stabilization', STABILIZATION_OPTIONS, lastStabilization)]
-            : []),
-        ]}
-        onSubmit={join}
-      />
-
-      <FaultActions>
-        <ActionForm
-          label="Crash a node"
-          fields={[liveNodeField('node', 'Node', first)]}
-          onSubmit={({ node }) =>
-            performActionWithHashedNames({ do: 'crash', node: parseIdentifierOrName(node) }, bits)
-          }
-        />
-      </FaultActions>
-      <MoreActionsMenu>
-        <ActionForm
-          label="Read a key"
-          fields={[keyField(keys.stored), startField(first)]}
-          onSubmit={sendRequest('get')}
-        />
-        <ActionForm
-          label="Write a key"
-          fields={[
+    <ActionBar
+      actions={[
+        {
+          label: 'Look up a key',
+          fields: [
+            keyField(latest?.key ?? keys.sought),
+            startField(start),
+            ...(routingChoice ? [routingChoice.field] : []),
+          ],
+          onSubmit: sendRequest('lookup'),
+        },
+        {
+          label: 'Add a node',
+          fields: [
+            idField('node', 'New node', freeId),
+            liveNodeField('via', 'Join through node', first),
+            ...(hasStabilizationChoice
+              ? [choiceField('stabilization', 'Stabilization', STABILIZATION_OPTIONS, lastStabilization)]
+              : []),
+          ],
+          onSubmit: join,
+        },
+        {
+          label: 'Crash a node',
+          isFault: true,
+          fields: [liveNodeField('node', 'Node', first)],
+          onSubmit: ({ node }) =>
+            performActionWithHashedNames({ do: 'crash', node: parseIdentifierOrName(node) }, bits),
+        },
+      ]}
+      more={[
+        { label: 'Read a key', fields: [keyField(keys.stored), startField(first)], onSubmit: sendRequest('get') },
+        {
+          label: 'Write a key',
+          fields: [
             keyField(keys.stored),
             {
               name: 'value',
@@ -158,23 +152,22 @@ export function DhtActionForms({
               follows: ({ key }) => `V${key}`,
             },
             startField(first),
-          ]}
-          onSubmit={sendRequest('put')}
-        />
-        <FaultActions>
-          <ActionForm
-            label="Crash many nodes"
-            submitLabel={({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`)}
-            fields={[
-              integerField('percent', 'Percent of nodes', [1, 99], 50),
-              integerField('seed', 'Random seed', [0, 999_999], 1),
-            ]}
-            onSubmit={({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed))}
-          />
-        </FaultActions>
-        {children}
-      </MoreActionsMenu>
-    </>
+          ],
+          onSubmit: sendRequest('put'),
+        },
+        {
+          label: 'Crash many nodes',
+          isFault: true,
+          submitLabel: ({ percent }) => (percent === '50' ? 'Crash half' : `Crash ${percent}%`),
+          fields: [
+            integerField('percent', 'Percent of nodes', [1, 99], 50),
+            integerField('seed', 'Random seed', [0, 999_999], 1),
+          ],
+          onSubmit: ({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed)),
+        },
+        maintenance,
+      ]}
+    />
   )
 }
 
