@@ -9,7 +9,7 @@ const MAX_COMPLETIONS = 6
 const MIN_LENGTH_FOR_ONE_TYPO = 5
 const MIN_LENGTH_FOR_TWO_TYPOS = 8
 
-export const createVocabulary = (counts: Iterable<readonly [string, number]> = []): Vocabulary =>
+export const createVocabulary = (counts: Iterable<[string, number]> = []): Vocabulary =>
   SearchableMap.from(counts)
 
 export function addToVocabulary(vocabulary: Vocabulary, text: string): void {
