@@ -7,6 +7,7 @@ import { explainStaleReadChance } from '../../src/labs/quorum/model/stalenessTex
 import { formatLeastQuorumOverlapHeadline } from '../../src/labs/quorum/sliders/sliderText.ts'
 import { validateQuorumRequest } from '../../src/protocols/quorum/validation/validateRequest.ts'
 import { common } from './locators/common.ts'
+import { home } from './locators/home.ts'
 import { historyPane, quorum, showSizes, showStaleness, sliderScreen } from './locators/quorum.ts'
 import {
   enterPresenterMode,
@@ -33,7 +34,7 @@ async function goToEnd(page: Page) {
 
 test('from the home page, three actions lead to a stale read and its reason', async ({ page }) => {
   await openAsUser(page, '#/')
-  await page.locator('main a[href^="#/quorum"]').first().click()
+  await home.lesson(page, 'quorum', 0).click()
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'fresh')
   await sliderScreen.slider(page, 'R').click({ position: { x: 10, y: 24 } })
   await expect(sliderScreen.figure(page)).toHaveAttribute('data-worst-case', 'stale')

@@ -1,13 +1,13 @@
 import { findById } from '../../engine/text/collections.ts'
 import { COURSE_TOPICS } from '../../labs/catalog.ts'
 import type { EntryResult } from './createSearch.ts'
-import type { QueryWord } from './rankDocuments.ts'
+import { listStemsOfKnownText, type QueryWord } from './rankDocuments.ts'
 import styles from './SearchResult.module.css'
 import { SEARCH_KIND_LABELS } from './searchEntry.ts'
-import { listStems } from './searchTerms.ts'
 
 function TextWithMatches({ text, words }: { text: string; words: readonly QueryWord[] }) {
-  const isMatch = (part: string) => listStems(part).some((stem) => words.some(({ stems }) => stems.has(stem)))
+  const isMatch = (part: string) =>
+    listStemsOfKnownText(part).some((stem) => words.some(({ stems }) => stems.has(stem)))
   const parts: string[] = ['']
   // The odd parts are the matches. The text between two matches stays one part.
   for (const [i, part] of text.split(/([\p{L}\p{N}]+)/u).entries()) {

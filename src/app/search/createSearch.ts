@@ -16,7 +16,7 @@ import {
 import type { SearchDocument, SearchEntry, SearchKind, SearchPassage, SearchTarget } from './searchEntry.ts'
 import { addToVocabulary, createVocabulary } from './spelling.ts'
 
-const MAX_RESULTS = 12
+const MAX_RESULTS = 8
 const MAX_SUGGESTED_TOPICS = 5
 const CORE_TOPIC_WEIGHT = 1.3
 const WEIGHT_OF_REPEATED_KIND = 0.9
@@ -97,6 +97,12 @@ function describeMatch(entry: SearchEntry, words: readonly QueryWord[], context:
 const namesAllWords = (title: string, words: readonly QueryWord[]): boolean =>
   words.every((word) => weighMatchedWords(title, [word]) > 0)
 
+/** Whether the query is most of a command's title. Such a title, like "Go to the end", may be mostly filler words. */
+function namesCommand(query: string, { title }: AppCommand): boolean {
+  const typed = query.trim().toLowerCase()
+  return 2 * typed.length > title.length && title.toLowerCase().includes(typed)
+}
+
 /** Lowers each further result of one kind, so that the first results offer different ways to learn. */
 function mixKinds(ranked: readonly RankedDocument[], kindOf: (id: SearchDocument['id']) => unknown): RankedDocument[] {
   return [...Map.groupBy(ranked, ({ id }) => kindOf(id)).values()]
@@ -123,8 +129,6 @@ export function createSearch(context: SearchContext): (query: string) => SearchO
   return (query) => {
     const words = readQuery(query)
     const ranked = rankDocuments(words, weightOf)
-    // The title of a command, such as "Why?", may consist of filler words.
-    const isNamed = ({ title }: AppCommand) => title.toLowerCase().startsWith(query.trim().toLowerCase())
     const matches = mixKinds(
       ranked.filter(({ isMatch }) => isMatch),
       (id) => entryOf(id)?.kind,
@@ -134,7 +138,8 @@ export function createSearch(context: SearchContext): (query: string) => SearchO
         const entry = entryOf(id)
         return entry ? describeMatch(entry, words, context) : (commands.get(String(id)) ?? [])
       })
-    const results = words.length === 0 ? context.commands.filter(isNamed) : matches
+    const named = context.commands.filter((command) => namesCommand(query, command))
+    const results = distinctItems([...named, ...matches])
     if (results.length > 0) return { results, nearestTopics: [] }
     const near = ranked.flatMap(({ id }) => findById(COURSE_TOPICS, entryOf(id)?.topic) ?? [])
     return { results, nearestTopics: distinctItems([...near, ...CORE_TOPICS]).slice(0, MAX_SUGGESTED_TOPICS) }

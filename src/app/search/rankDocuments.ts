@@ -1,6 +1,7 @@
 import type MiniSearch from 'minisearch'
 import type { SearchResult } from 'minisearch'
 import { descendingBy, distinctItems } from '../../engine/text/collections.ts'
+import { getOrCompute } from '../../protocols/collections.ts'
 import type { SearchDocument } from './searchEntry.ts'
 import { listStems, listSynonymStems, splitIntoWords, stemWord } from './searchTerms.ts'
 import { completeWord, correctWord, type Vocabulary } from './spelling.ts'
@@ -21,16 +22,18 @@ export interface QueryWord {
 }
 
 function lookUpWord(index: SearchIndex, vocabulary: Vocabulary, word: string, isBeingTyped: boolean): QueryWord {
-  const findWithSynonyms = (stem: string, weight: number) => [
-    ...index.search(stem, { boostTerm: () => weight }),
-    ...listSynonymStems(stem).flatMap((other) => index.search(other, { boostTerm: () => weight * SYNONYM_WEIGHT })),
+  const find = (stem: string, weight: number) => index.search(stem, { boostTerm: () => weight })
+  const findWithSynonyms = (stem: string) => [
+    ...find(stem, 1),
+    ...listSynonymStems(stem).flatMap((other) => find(other, SYNONYM_WEIGHT)),
   ]
-  const found = findWithSynonyms(stemWord(word), 1)
+  const found = findWithSynonyms(stemWord(word))
   const isUnknown = found.length === 0
   // A known word is meant as it is, unless it is so short that the user is probably still typing.
   if (word.length > 1 && (isUnknown || (isBeingTyped && word.length <= MAX_LENGTH_OF_UNFINISHED_WORD))) {
-    const guesses = [...completeWord(vocabulary, word), ...(isUnknown ? correctWord(vocabulary, word) : [])]
-    for (const stem of distinctItems(guesses.map(stemWord))) found.push(...findWithSynonyms(stem, isUnknown ? 1 : 0.4))
+    const toStems = (words: readonly string[]) => distinctItems(words.map(stemWord))
+    found.push(...toStems(completeWord(vocabulary, word)).flatMap((stem) => find(stem, isUnknown ? 1 : 0.4)))
+    if (isUnknown) found.push(...toStems(correctWord(vocabulary, word)).flatMap(findWithSynonyms))
   }
   // The best match of each document comes last, and so stays in the map.
   const hits = new Map(found.sort((a, b) => a.score - b.score).map((hit) => [hit.id, hit]))
@@ -52,9 +55,15 @@ export function createQueryReader(index: SearchIndex, vocabulary: Vocabulary): (
     })
 }
 
+const stemsOfTexts = new Map<string, readonly string[]>()
+
+/** The same titles and sentences are read again after every key. */
+export const listStemsOfKnownText = (text: string): readonly string[] =>
+  getOrCompute(stemsOfTexts, text, () => listStems(text))
+
 /** Returns the rarity of the query's words that a text contains. */
 export function weighMatchedWords(text: string, words: readonly QueryWord[]): number {
-  const stems = listStems(text)
+  const stems = listStemsOfKnownText(text)
   return words.reduce((sum, word) => sum + (stems.some((stem) => word.stems.has(stem)) ? word.rarity : 0), 0)
 }
 
@@ -66,7 +75,7 @@ export interface RankedDocument {
 }
 
 /** Only the best documents can gain a place by their titles, and reading a title takes time. */
-const MAX_CANDIDATES = 60
+const MAX_CANDIDATES = 40
 
 /** Orders the documents that contain any of the words. `weightOf` says how much a document is preferred. */
 export function rankDocuments(
@@ -82,7 +91,7 @@ export function rankDocuments(
     }
   }
   const shareOfName = (name: string) => {
-    const stems = listStems(name)
+    const stems = listStemsOfKnownText(name)
     return stems.filter((stem) => words.some((word) => word.stems.has(stem))).length / Math.max(1, stems.length)
   }
   return [...sums]

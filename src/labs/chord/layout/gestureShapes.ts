@@ -95,25 +95,35 @@ export function layOutGhostNode({ viewport: { layout } }: ChordRingShapes, id: D
   return { at, captions: captions.map((caption) => ({ ...caption, isOnLine: true })) }
 }
 
-/** Lays out a dragged key and the route of its lookup. */
-export function layOutLookupPreview(
+/** Lays out the route of a dragged key's lookup. It stays the same until the key passes a node. */
+export function layOutPreviewedRoute(
   shapes: ChordRingShapes,
   frame: ChordFrame,
   lookup: LookupPreview,
   mode: ChordConfig['mode'],
 ) {
-  const { layout } = shapes.viewport
-  const at = placeKeyBesideNodes(layout, shapes.nodes, lookup.key)
   const route = layOutLookupRoute(shapes, frame, lookup, mode)
   const hops =
     route.length > MAX_CAPTIONS_OF_A_KIND ? [] : route.map((hop) => ({ ...hop, line: samplePointsOnCurve(hop.curve) }))
-  const captions = placeRingCaptions(
-    layout,
-    [captionBeside(at, KEY_HANDLE_RADIUS, nameKey(lookup.key)), ...hops.toReversed().map((hop) => labelHop(hop, true))],
-    {
-      rects: [...listNodeObstacles(shapes), rectCenteredAt(at, 2 * KEY_HANDLE_RADIUS)],
-      lines: hops.map(({ line }) => line),
-    },
-  )
-  return { at, route, captions }
+  const obstacles = { rects: listNodeObstacles(shapes), lines: hops.map(({ line }) => line) }
+  const labels = hops.toReversed().map((hop) => labelHop(hop, true))
+  const captions = placeRingCaptions(shapes.viewport.layout, labels, obstacles)
+  return {
+    route,
+    captions,
+    obstacles: { ...obstacles, rects: [...obstacles.rects, ...captions.map(({ rect }) => rect)] },
+  }
+}
+
+export type PreviewedRoute = ReturnType<typeof layOutPreviewedRoute>
+
+export function layOutDraggedKey(
+  { viewport: { layout }, nodes }: ChordRingShapes,
+  key: DhtId,
+  { obstacles }: PreviewedRoute,
+) {
+  const at = placeKeyBesideNodes(layout, nodes, key)
+  const rects = [...obstacles.rects, rectCenteredAt(at, 2 * KEY_HANDLE_RADIUS)]
+  const options = captionBeside(at, KEY_HANDLE_RADIUS, nameKey(key))
+  return { at, captions: placeRingCaptions(layout, [options], { ...obstacles, rects }) }
 }

@@ -24,7 +24,7 @@ const KEY_DIRECTIONS: Readonly<Record<string, -1 | 1>> = { ArrowLeft: -1, ArrowU
 /** The number of positions that an arrow key moves while Shift is held. */
 const SHIFT_STEPS = 10
 /** Nobody can read a sentence that changes in every frame, and laying it out takes longer than drawing the preview. */
-const MIN_SENTENCE_ms = 200
+const MIN_SENTENCE_ms = 300
 
 /** While an item is being moved, the arrow keys, Enter and Escape control that item instead of the run. */
 function useDragKeys(move: (side: -1 | 1) => void, drop: () => void): void {

@@ -159,7 +159,7 @@ describe('Q3 (CS162 slide 5): get(K14) from two of the three replicas', () => {
 })
 
 describe('the built-in scenarios', () => {
-  const builtInNames = publicScenarioNames.filter((name) => /^quorum-(?!new$|challenge-)/.test(name))
+  const builtInNames = publicScenarioNames.filter((name) => /^quorum-(?!new$|build$|challenge-)/.test(name))
 
   test.each(builtInNames)('%s meets its expectations', (name) => {
     const { expect: expected } = quorumResult(publicScenario(name))

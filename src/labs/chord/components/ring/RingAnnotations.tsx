@@ -167,11 +167,11 @@ export function RingReplicas({ replicas = [], replicaScale = 1, viewport }: Chor
 }
 
 export function RingCaptions({ captions, headingSize }: { captions: readonly RingCaption[]; headingSize: number }) {
-  return captions.map(({ text, heading, tone, size, rect, isOnLine, isMessage }) => {
+  return captions.map(({ text, heading, tone, size, rect, isOnLine, isMessage }, i) => {
     const { x, y } = rectCenter(rect)
     const line = { x, tone, anchor: 'middle' } as const
     return (
-      <g key={`${text} ${tone} ${x}`} pointerEvents="none" data-caption={text}>
+      <g key={i} pointerEvents="none" data-caption={text}>
         {isOnLine && (
           <rect
             {...rect}

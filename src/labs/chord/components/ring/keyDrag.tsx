@@ -1,8 +1,9 @@
-import { useLayoutEffect } from 'react'
+import { memo, useLayoutEffect } from 'react'
 import { create } from 'zustand'
 import { areEqualAsJson } from '../../../../engine/record/difference.ts'
-import type { ChordConfig, ChordScenario } from '../../../../protocols/chord/config.ts'
+import type { ChordScenario } from '../../../../protocols/chord/config.ts'
 import { chordSettingsOf } from '../../../../protocols/chord/settings.ts'
+import { getOrCompute } from '../../../../protocols/collections.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { Point } from '../../../../scene/graphics/geometry.ts'
 import { createDiamondSvgPath } from '../../../../scene/graphics/ringGeometry.ts'
@@ -15,7 +16,9 @@ import {
   findIdNearPoint,
   KEY_HANDLE_RADIUS,
   type KeyHandleShape,
-  layOutLookupPreview,
+  layOutDraggedKey,
+  layOutPreviewedRoute,
+  type PreviewedRoute,
   stepAlongRing,
 } from '../../layout/gestureShapes.ts'
 import { layOutOwnerRange } from '../../layout/lookupRouteShapes.ts'
@@ -65,7 +68,7 @@ interface DraggedKeyProps {
   shapes: ChordRingShapes
   frame: ChordFrame
   lookup: LookupPreview
-  mode: ChordConfig['mode']
+  route: PreviewedRoute
 }
 
 /** The finger table and the key range change only when the key passes a node. */
@@ -80,16 +83,25 @@ function hasSameOwnerAndFirstHop(a: LookupPreview, b: LookupPreview): boolean {
   return areEqualAsJson(summarize(a), summarize(b))
 }
 
-function DraggedKey({ shapes, frame, lookup, mode }: DraggedKeyProps) {
+const DraggedRoute = memo(function DraggedRoute({ shapes, route }: Pick<DraggedKeyProps, 'shapes' | 'route'>) {
+  return (
+    <>
+      <RingRoute route={route.route} />
+      <RingCaptions captions={route.captions} headingSize={shapes.viewport.layout.sizes.text} />
+    </>
+  )
+})
+
+function DraggedKey({ shapes, lookup, route }: Omit<DraggedKeyProps, 'frame'>) {
   // A layout effect updates the finger table before this frame is painted.
   useLayoutEffect(() => {
     useDraggedLookup.setState((shown) => (shown && hasSameOwnerAndFirstHop(shown, lookup) ? shown : lookup), true)
   }, [lookup])
   useLayoutEffect(() => () => useDraggedLookup.setState(undefined, true), [])
-  const { at, route, captions } = layOutLookupPreview(shapes, frame, lookup, mode)
+  const { at, captions } = layOutDraggedKey(shapes, lookup.key, route)
   return (
     <g data-dragged-key={lookup.key}>
-      <RingRoute route={route} />
+      <DraggedRoute shapes={shapes} route={route} />
       <KeyMark at={at} />
       <RingCaptions captions={captions} headingSize={shapes.viewport.layout.sizes.text} />
     </g>
@@ -113,14 +125,18 @@ export function createKeyDragBehavior(
 ): DragBehavior<DhtId> {
   const { layout } = shapes.viewport
   const previewLookup = createLookupPreviewer(frame, chordSettingsOf(scenario), lookup.routing)
+  const routes = new Map<string, PreviewedRoute>()
   // Most moves of the pointer stay on one identifier, and React skips a preview that is the same element.
   const previewKey = memoizeLast((key: DhtId): DropPreview => {
     const previewed = previewLookup(lookup.from, key)
+    const route = getOrCompute(routes, JSON.stringify(previewed.hops), () =>
+      layOutPreviewedRoute(shapes, frame, previewed, scenario.config.mode),
+    )
     const action: VariedLookup = { ...lookup, key }
     return {
       description: narrateLookupPreview(previewed),
       actions: [action],
-      ghost: <DraggedKey {...{ shapes, frame }} lookup={previewed} mode={scenario.config.mode} />,
+      ghost: <DraggedKey shapes={shapes} lookup={previewed} route={route} />,
       // A selected node would keep its own fingers in the figure, in place of the route.
       onDrop: () => mainView.getState().select(undefined),
     }
