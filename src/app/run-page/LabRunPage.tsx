@@ -109,15 +109,15 @@ function RunPageLayout({ lab, views, WholeRunScope = Fragment, children, opened 
   usePageBoxMeasurement(run, presenting)
   const panel = useCurrentPanel(({ id }) => RUN_PAGE_FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
   const isLayer = WholeRunScope !== Fragment
+  const isBuilding = useIsOwnSystem()
   // Skip this warning when only one layer of the run is shown, because the key steps of the other layers would seem to
   // be missing.
   useUnreachedKeyStepWarning(isLayer ? undefined : opened)
-  useMarkLessonFinished(isLayer ? undefined : opened)
+  useMarkLessonFinished(isLayer || isBuilding ? undefined : opened)
   const { isStudying, hasActivity, hasPanelColumn } = useCurrentLectureStopStore()
   // The lecture explains its own screens, and a notice or summary could give away an answer.
   const isGuided = isStudying || hasActivity
   const showsControls = useView((view) => !(isStudying || presenting) || view.toggles.controls === true)
-  const isBuilding = useIsOwnSystem()
   const targetKeyStep = useTargetKeyStep()
   const summaryTarget = useSummaryCardContainer(isLayer || isGuided || isBuilding ? undefined : opened)
   const currentLab = useMemo(() => ({ views }), [views])

@@ -19,7 +19,12 @@ function TextWithMatches({ text, words }: { text: string; words: readonly QueryW
 
 /** One result: its title, its topic and kind, and the sentence that matched. */
 export function SearchResult({ entry: { title, question, kind, topic, source }, sentence, words }: EntryResult) {
-  const place = [findById(COURSE_TOPICS, topic)?.title, kind !== 'lecture' && SEARCH_KIND_LABELS[kind], source]
+  const topicTitle = findById(COURSE_TOPICS, topic)?.title
+  const place = [
+    !title.startsWith(`${topicTitle}:`) && topicTitle,
+    kind !== 'lecture' && SEARCH_KIND_LABELS[kind],
+    source,
+  ]
   return (
     <div className={styles.result} data-kind={kind}>
       <span data-title>
