@@ -203,13 +203,20 @@ export async function findLayoutProblems(): Promise<LayoutProblem[]> {
     [element, ...ancestorsOf(element)].find(
       (item) => /fixed|sticky/.test(styleOf(item).position) || item instanceof HTMLDialogElement,
     )
+  /** An empty, transparent button makes a shape of a figure clickable, so the text inside that shape is its label. */
+  const isTargetOfText = (target: MeasuredItem, text: MeasuredItem): boolean =>
+    target.element.matches('button:empty') &&
+    styleOf(target.element).backgroundColor === 'rgba(0, 0, 0, 0)' &&
+    text.element.closest('svg') !== null &&
+    width(intersect(target.box, text.box)) >= width(text.box) - TOLERANCE_PX
+
   const compare = (some: readonly MeasuredItem[], others: readonly MeasuredItem[], what: string) => {
     some.forEach((a, i) => {
       for (const b of some === others ? others.slice(i + 1) : others) {
         const common = intersect(a.box, b.box)
         if (width(common) <= TOLERANCE_PX || height(common) <= TOLERANCE_PX) continue
         if (a.element.contains(b.element) || b.element.contains(a.element)) continue
-        if (layerOf(a.element) !== layerOf(b.element)) continue
+        if (layerOf(a.element) !== layerOf(b.element) || isTargetOfText(a, b)) continue
         problems.add(`${what}: “${a.words}” ${formatBox(a.box)} and “${b.words}” ${formatBox(b.box)}`)
       }
     })
