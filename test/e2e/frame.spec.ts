@@ -11,10 +11,10 @@ test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
 
 const figureBox = (page: Page) => page.locator('[data-figure]').boundingBox()
 
-/** The pictograms and the map beside the quorum sliders are a part of their figure. */
+/** The pictograms, the map and the choice of a quorum are a part of the quorum sliders' figure. */
 async function figureShare(page: Page) {
   const area = await page
-    .locator('[data-figure], aside:has([data-tradeoff])')
+    .locator('[data-figure], [data-invitation], aside:has([data-tradeoff])')
     .evaluateAll((parts) =>
       parts.map((part) => part.getBoundingClientRect()).reduce((sum, { width, height }) => sum + width * height, 0),
     )
@@ -93,7 +93,7 @@ test('on a phone, the sentence comes first, Next and the whole title stay in vie
   await page.setViewportSize({ width: 390, height: 844 })
   await open(page, '#/chord/chord-join-50/6')
   expect((await figureBox(page)).y).toBeGreaterThan((await common.narration(page).boundingBox()).y)
-  await expect(page.getByRole('banner').getByRole('button')).toHaveCount(2)
+  await expect(page.getByRole('banner').getByRole('button')).toHaveCount(3)
   const title = page.locator('[data-scenario-picker] > span')
   expect(await title.evaluate((text) => text.scrollHeight - text.clientHeight)).toBeLessThanOrEqual(1)
 

@@ -5,7 +5,7 @@ import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { keySteps, lecture, presenter, SENTENCES_WITH_W_1, speakerView } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, openAsUser, setHash, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, setHash, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseLectureFile, expectScreen, OWN_LECTURE, OWN_SCREENS, openLectureFile } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
@@ -80,11 +80,16 @@ test('no key press is lost while a run loads or an animation plays', async ({ pa
 
 test('every kind of screen survives a reload, in presenter mode', async ({ page }) => {
   await presentOwnLecture(page)
+  let previousUrl = 'about:blank'
   for (const screen of OWN_SCREENS) {
     await expectScreen(page, screen)
+    // The headline appears before the screen has loaded, and the URL afterward.
+    await expect(page).not.toHaveURL(previousUrl)
     await page.reload()
     await expect(page.locator('[data-mode="presenter"]')).toBeAttached()
     await expectScreen(page, screen)
+    await waitUntilReady(page)
+    previousUrl = page.url()
     await page.keyboard.press('ArrowRight')
   }
 })

@@ -24,12 +24,13 @@ function fitButton(texts: readonly string[], left: number, right: number, y: num
   return { box: { x: right - widthOf(text), y, width: widthOf(text), height }, text }
 }
 
-/** Places the button in the line of the client's title. */
-export function placeAddFileButton(layout: HdfsLayout, hasHostInTitle: boolean): AddButtonShape {
+/** Places the button in the line of the client's title. Returns undefined if the card is too narrow for both. */
+export function placeAddFileButton(layout: HdfsLayout, hasHostInTitle: boolean): AddButtonShape | undefined {
   const { client } = layout
   const body = bodyOfHdfsCard(client, layout)
   const left = client.x + TITLE_WIDTHS[hasHostInTitle ? 'hostedClient' : 'client']
-  return fitButton(['File'], left, client.x + client.width - 2 * MARGIN, body.y - HEIGHT - 2)
+  const right = client.x + client.width - 2 * MARGIN
+  return right - MIN_WIDTH < left ? undefined : fitButton(['File'], left, right, body.y - HEIGHT - 2)
 }
 
 /** Places the button beside a rack's name. Returns undefined if the rack is too narrow for both. */
