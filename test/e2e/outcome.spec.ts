@@ -180,8 +180,10 @@ test('a column of the outcome opens its run beside the user’s run, and Back re
   await expect(plainNarration(page)).toHaveText(changed.explanation.conclusion)
 })
 
-test('a what-if at a question shows its outcome in place of the choices, and they return', async ({ page }) => {
-  await openAsUser(page, '#/lecture-1/screen/lookup/1')
+test('a what-if at an answered question shows its outcome in place of the choices, and they return', async ({
+  page,
+}) => {
+  await openAsUser(page, '#/lecture-1/screen/lookup/2')
   await expect(question.choices(page).first()).toBeVisible()
   await page.locator('[data-stage] [data-node="35"]').first().click({ button: 'right' })
   await common.crashItem(page).click()
