@@ -40,7 +40,11 @@ function describeScenario(topic: CourseTopic, name: string): IndexedEntry {
     target: { path: `/${topic.lab}/${name}` },
     passages: [{ text: summary }, ...(kind === 'lesson' ? keySteps : [])],
     about: [
-      ...[lesson?.subject, lesson?.keywords, lesson?.summary, lesson?.suggestion?.question, group],
+      lesson?.subject,
+      lesson?.keywords,
+      lesson?.summary,
+      lesson?.suggestion?.question,
+      group,
       formatSlideKeywords(lesson?.source),
     ],
   }

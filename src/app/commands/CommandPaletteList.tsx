@@ -39,7 +39,7 @@ export function CommandPaletteList({ labCommands, typed, onType, onDone }: Comma
     [commands, currentTopic],
   )
   const query = typed.trim()
-  const { results, nearestTopics } = useMemo(() => search(typed), [search, typed])
+  const { results, nearestTopics } = search(typed)
   const goToStep = STEP_NUMBER.test(query) ? createGoToStepCommand(Number(query)) : undefined
   const found = goToStep?.enabled() ? [goToStep, ...results] : results
 

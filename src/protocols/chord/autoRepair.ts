@@ -16,7 +16,7 @@ const MEMBERSHIP_CHANGES: readonly ChordAction['do'][] = ['create', 'join', 'lea
 const MAX_ROUNDS = 16
 
 const describePointers = ({ states }: ChordRingAnalysis): string =>
-  [...states.values()].map((state) => `${state.predecessor} ${successorListOf(state)}`).join(';')
+  [...states.values()].map((state) => `${state.predecessor} ${successorListOf(state).join()}`).join(';')
 
 /** A node learns its predecessor only from that node's stabilize(), so the predecessor needs maintenance too. */
 function listNodesToStabilize(ring: ChordRingAnalysis): DhtId[] {

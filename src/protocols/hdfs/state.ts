@@ -189,7 +189,7 @@ export interface WriteLease {
 /** Why a write lease ended early. After an expired lease, the namenode closed the file at a length of `bytes`. */
 type RevokedLease = { readonly cause: 'expired'; readonly bytes: number } | { readonly cause: 'deleted' }
 
-export interface TrackedDatanode {
+interface TrackedDatanode {
   readonly rack: string
   /** The disk capacity in bytes. Absent if the scenario sets no limit. */
   readonly disk?: number

@@ -29,7 +29,9 @@ const MIN_DISTANCE = 20
 const TARGET_MARGIN = 10
 
 /** Each pointer event asks for a preview, so the trial runs are kept. */
-const trialsOf = cacheByIdentity((_: MapReduceScenario) => new Map<string, { trial: PlacementTrial | undefined }>())
+const trialsOf = cacheByIdentity(
+  (_scenario: MapReduceScenario) => new Map<string, { trial: PlacementTrial | undefined }>(),
+)
 
 /** Lets the pointer or the arrow keys choose a worker for a map task. */
 export function createMapTaskDrag(inputs: MapTaskDragInputs): DragBehavior<string | undefined> {

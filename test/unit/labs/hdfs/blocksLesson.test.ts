@@ -25,7 +25,7 @@ test.each(['Placement', 'Block 2', 'Block 3'])(
 test('every datanode stores a part of the file, and none stores all of it', () => {
   const { blocks, datanodes } = scenes.at(-1).viewModel
   expect(blocks).toHaveLength(3)
-  expect(datanodes.map((datanode) => datanode.blocks.length).toSorted()).toEqual([1, 1, 1, 2, 2, 2])
+  expect(datanodes.map((datanode) => datanode.blocks.length).toSorted((a, b) => a - b)).toEqual([1, 1, 1, 2, 2, 2])
 })
 
 test('the namenode lists the datanodes of a block in the same order before and after the file is closed', () => {
