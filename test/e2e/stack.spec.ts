@@ -7,7 +7,7 @@ import { stack } from './locators/stack.ts'
 import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { findLayoutProblems } from './support/layoutProblems.ts'
-import { expectNarration, modelOf, type RunModel } from './support/model.ts'
+import { modelOf, plainNarration, type RunModel } from './support/model.ts'
 import { expectSameHash } from './support/sameHash.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -55,10 +55,14 @@ test('the stack runs to get("rose") → 4 with the same hash as in Node.js, and 
   const costOf = (layer: string) => costAt(crashed, crashed.lastStep, layer)
   await showPanel(page, 'State', 'Layers')
   await expect(page.locator('[data-cost=mapreduce]')).toContainText(costOf('mapreduce').why)
+  // The headline below belongs to Key steps mode.
+  if ((await page.locator('[data-pace=events]').count()) > 0) await page.keyboard.press('b')
   await page.locator('[data-cost=mesos]').getByRole('button').click()
   const noticed = costOf('mesos').detectionStep.index
   await expect(page.locator('main')).toHaveAttribute('data-step', String(noticed))
-  await expectNarration(page, crashed, noticed)
+  await expect(plainNarration(page)).toHaveText(
+    crashed.explanation.keySteps.find(({ step }) => step === noticed).headline,
+  )
   await stack.restart.perform(page)
   const restarted = crashed.withActions({ do: 'recover', node: 'w5', at_step: noticed })
   await expect(page.locator('[data-cost=hdfs]')).toContainText(costAt(restarted, restarted.lastStep, 'hdfs').why)

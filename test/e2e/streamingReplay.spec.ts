@@ -97,7 +97,7 @@ test('--open serves a recorded job, which survives a crash and can follow a key'
     await waitUntilReady(page)
 
     await page.keyboard.press('ArrowRight')
-    await expect(page.locator('[data-attempt="m0.0"]')).toBeVisible()
+    await expect(job.task(page, 'm0')).toHaveAttribute('data-node', /^w\d/)
     await page.keyboard.press('ArrowRight')
     await expect(job.task(page, 'm0')).toContainText('rose')
     const worker = await job.task(page, 'm0').getAttribute('data-node')

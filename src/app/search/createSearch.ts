@@ -97,10 +97,15 @@ function describeMatch(entry: SearchEntry, words: readonly QueryWord[], context:
 const namesAllWords = (title: string, words: readonly QueryWord[]): boolean =>
   words.every((word) => weighMatchedWords(title, [word]) > 0)
 
-/** Whether the query is most of a command's title. Such a title, like "Go to the end", may be mostly filler words. */
-function namesCommand(query: string, { title }: AppCommand): boolean {
-  const typed = query.trim().toLowerCase()
-  return 2 * typed.length > title.length && title.toLowerCase().includes(typed)
+const MIN_LENGTH_OF_COMMAND_NAME = 3
+const MAX_NAMED_COMMANDS = 2
+
+/** Whether the query starts the title of an action, or is most of a title. Such a title may be mostly filler words. */
+function namesCommand(query: string, { title, group }: AppCommand): boolean {
+  const [typed, name] = [query.trim().toLowerCase(), title.toLowerCase()]
+  const isAction = group !== 'topics' && group !== 'lectures'
+  if (isAction && typed.length >= MIN_LENGTH_OF_COMMAND_NAME && name.startsWith(typed)) return true
+  return 2 * typed.length > name.length && name.includes(typed)
 }
 
 /** Lowers each further result of one kind, so that the first results offer different ways to learn. */
@@ -138,7 +143,7 @@ export function createSearch(context: SearchContext): (query: string) => SearchO
         const entry = entryOf(id)
         return entry ? describeMatch(entry, words, context) : (commands.get(String(id)) ?? [])
       })
-    const named = context.commands.filter((command) => namesCommand(query, command))
+    const named = context.commands.filter((command) => namesCommand(query, command)).slice(0, MAX_NAMED_COMMANDS)
     const results = distinctItems([...named, ...matches])
     if (results.length > 0) return { results, nearestTopics: [] }
     const near = ranked.flatMap(({ id }) => findById(COURSE_TOPICS, entryOf(id)?.topic) ?? [])
