@@ -206,7 +206,7 @@ export async function findLayoutProblems(): Promise<LayoutProblem[]> {
   /** An empty, transparent button makes a shape of a figure clickable, so the text inside that shape is its label. */
   const isTargetOfText = (target: MeasuredItem, text: MeasuredItem): boolean =>
     target.element.matches('button:empty') &&
-    styleOf(target.element).backgroundColor === 'rgba(0, 0, 0, 0)' &&
+    getComputedStyle(target.element).backgroundColor === 'rgba(0, 0, 0, 0)' &&
     text.element.closest('svg') !== null &&
     width(intersect(target.box, text.box)) >= width(text.box) - TOLERANCE_PX
 

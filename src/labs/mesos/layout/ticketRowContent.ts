@@ -56,7 +56,9 @@ export function layOutTicketRowContent(row: OfferTicketRow, capacities: readonly
   const { box, density } = layOutTicketRowFrame(row.box)
   const { title, note, bodyBox } = layOutCard(box, { title: row.name, note: row.amounts, density })
   const { x, width } = bodyBox
+  // The reasons for a choice need that line more.
   const gainsFullAmount =
+    row.verdicts.length === 0 &&
     note.text !== row.amounts[0] &&
     bodyBox.height >= PREFERRED_BODY.height &&
     firstTextThatFits(row.amounts, width, density.textSize) === row.amounts[0]
