@@ -115,7 +115,7 @@ export function layOutJobFigureAtStep(
     addWorkerBox,
     movableTasks: hasFrames ? movableTasks : [],
     markedKey,
-    barrier: hidesBarrier ? undefined : layOutReduceBarrier(shapes, parts.includes('barrier')),
+    barrier: hidesBarrier ? undefined : layOutReduceBarrier(shapes, parts.includes('barrier'), addWorkerBox),
     hasSubject: parts.some((part) => part !== 'barrier' && part !== REDUCER_PLACEMENT_PART),
     active: new Set(subjects ? parts : activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
     messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),

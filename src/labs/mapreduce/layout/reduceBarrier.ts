@@ -1,4 +1,5 @@
 import { maxOverItems } from '../../../engine/text/collections.ts'
+import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { countMapTasksBeforeBarrier } from '../model/mapTasks.ts'
 import type { JobFigureShapes } from './messageCurves.ts'
 
@@ -6,7 +7,11 @@ import type { JobFigureShapes } from './messageCurves.ts'
  * Returns the barrier between the reducers' fetched pairs and their reduce calls. It appears with the first map output.
  * Each reducer has its own gate, which opens when that reducer has the output of every map task.
  */
-export function layOutReduceBarrier({ layout, titles, chips, viewModel }: JobFigureShapes, isSubject: boolean) {
+export function layOutReduceBarrier(
+  { layout, titles, chips, viewModel }: JobFigureShapes,
+  isSubject: boolean,
+  addWorkerBox: PixelRect | undefined,
+) {
   const { columns, gap, focus, reduceRows, nodeRow, space } = layout
   const { maps, reduces } = viewModel
   const heading = titles.find((title) => title.focus === 'shuffle')
@@ -32,7 +37,10 @@ export function layOutReduceBarrier({ layout, titles, chips, viewModel }: JobFig
       : [rule, 'Barrier: only reduce calls wait', 'Barrier: only reduce waits', 'Barrier']
   const right = Math.min(space.width, x - 8)
   const [left, y] = layout.hasMasterRow
-    ? [maxOverItems(chips, (chip) => chip.x + chip.width), nodeRow.y + nodeRow.height / 2]
+    ? [
+        maxOverItems([...chips, ...(addWorkerBox ? [addWorkerBox] : [])], (box) => box.x + box.width),
+        nodeRow.y + nodeRow.height / 2,
+      ]
     : [heading.x + heading.width, heading.y + heading.height / 2]
   // Bold text is wider than its estimate.
   return { x, gates, isOpen, label: { x: right, y, width: (right - left - gap) / 1.06, text } }
