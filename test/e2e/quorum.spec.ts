@@ -75,7 +75,7 @@ test('clicks choose both quorums on the sliders page, and change a system that t
   await page.reload()
   await expect(quorum.region(page, 'write')).toHaveAttribute('data-members', 'N2 N3')
   await sliderScreen.slider(page, 'R').press('ArrowRight')
-  await expect(common.narration(page)).toContainText('overlap in N3. No choice avoids an overlap')
+  await expect(common.narration(page)).toContainText(sliderScreen.unavoidableOverlap('N3'))
   await expect(quorum.region(page, 'write')).toHaveAttribute('data-members', 'N2 N3')
 
   await setHash(page, '#/quorum/quorum-build')

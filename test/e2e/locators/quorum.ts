@@ -91,6 +91,7 @@ export const sliderScreen = {
   answers: (scope: Scope) => scope.locator('[data-tradeoff] b'),
   details: text('Disk loss, availability and all quorum pairs'),
   member: (scope: Scope, replica: string, kind: 'write' | 'read') => button(`${replica} in the ${kind} quorum`)(scope),
+  unavoidableOverlap: (replica: string) => `overlap in ${replica}. No choice avoids an overlap`,
   chooseWriteQuorum: button('Write quorum'),
   watch: button('Watch it happen'),
   back: button('Back to the overview'),

@@ -39,7 +39,7 @@ const STANDARD = [
 test('the headlines of HDFS use the terms of the lecture', () => {
   const text = readdirSync('public/scenarios')
     .filter((file) => file.startsWith('mapreduce-hdfs-'))
-    .flatMap((file) => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')).beats as { claim: string }[])
+    .flatMap((file) => JSON.parse(readFileSync(`public/scenarios/${file}`, 'utf8')).beats ?? [])
     .map(({ claim }) => claim.replaceAll('*', '').toLowerCase())
     .join(' ')
   expect([...ON_SLIDES, ...STANDARD].filter((term) => !text.includes(term.toLowerCase()))).toEqual([])

@@ -2,6 +2,7 @@ import { expect, test } from 'vitest'
 import { ScenarioRun } from '../../../src/engine/run/run.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
+import { isBuildScenarioName } from '../../../src/narration/story/finishedRun.ts'
 import { findWrittenHeadline } from '../../../src/narration/story/tellStory.ts'
 import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../../src/store/player/keySteps.ts'
 import { publicScenario, recorded } from '../../support/scenarios.ts'
@@ -16,7 +17,7 @@ function isLong(name: string): boolean {
 const contents = await Promise.all(LABS.map((lab) => lab.loadContents()))
 const longRuns = contents
   .flatMap(({ scenarios, blankScenario }) => scenarios.map(({ name }) => name).filter((name) => name !== blankScenario))
-  .filter((name) => publicScenario(name).goal === undefined && isLong(name))
+  .filter((name) => !isBuildScenarioName(name) && publicScenario(name).goal === undefined && isLong(name))
 
 test.each(longRuns)('the long run %s has 6 to 10 key steps, each with a short label', (name) => {
   const { beats = [] } = publicScenario(name)
