@@ -72,7 +72,7 @@ function solve(job: SummingJob): SolvedProblem {
 /** Returns the two parts about `run`. `other` is the run with the opposite combiner setting. */
 function createParts(run: ShuffleTraffic, other: ShuffleTraffic, keyCount: number): ProblemPart[] {
   const { hasCombiner, maps, pairCount, remoteCount } = run
-  const setting = `${hasCombiner ? 'With' : 'Without'} a combiner`
+  const setting = `${hasCombiner ? 'with' : 'without'} a combiner`
   const localCount = pairCount - remoteCount
   const formatSum = (isCounted: (pair: ShuffledPair) => boolean, total: number) =>
     maps.length > 1 ? `${maps.map(({ pairs }) => pairs.filter(isCounted).length).join(' + ')} = ${total}` : undefined
@@ -83,7 +83,7 @@ function createParts(run: ShuffleTraffic, other: ShuffleTraffic, keyCount: numbe
   const counted = hasCombiner ? 'different keys' : 'pairs'
   return [
     {
-      label: `${setting}: pairs that the reducers receive`,
+      label: `Pairs that the reducers receive ${setting}`,
       input: PAIR_COUNT_INPUT,
       expected: pairCount,
       working: formatSum(() => true, pairCount),
@@ -100,7 +100,7 @@ function createParts(run: ShuffleTraffic, other: ShuffleTraffic, keyCount: numbe
       at: MAPS_DONE,
     },
     {
-      label: `${setting}: pairs that cross the network`,
+      label: `Pairs that cross the network ${setting}`,
       input: PAIR_COUNT_INPUT,
       expected: remoteCount,
       working: formatSum(({ isRemote }) => isRemote, remoteCount),

@@ -122,7 +122,7 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
   ],
   [/^Output value/, '7', ['(KEY, 7)', '<"KEY",7>', 'KEY: 7', 'sum = 7', '2 + 5 = 7'], ['(zz, 7)', '7 pairs', 'KEY,7']],
   [/^Total number of pairs/, '7 pairs', ['7 pairs', '7 records'], ['7 keys']],
-  [/: pairs that/, '7 pairs', ['7 pairs', '3 + 4 = 7'], ['7 keys', 'pair 7']],
+  [/^Pairs that/, '7 pairs', ['7 pairs', '3 + 4 = 7'], ['7 keys', 'pair 7']],
   [/^Map tasks that/, '', ['m1, m3', 'map tasks 1 and 3', 'none'], ['r1', 'w1, w3']],
   [/^Reduce tasks that/, '', ['r0, r1', 'reducer 1', 'none'], ['m1', 'w1, w3']],
   [/^Map task attempts/, '7 attempts', ['7 attempts', '5 + 2 = 7'], ['7 workers', 'attempt 7']],
