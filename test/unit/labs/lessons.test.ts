@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import type { Lesson } from '../../../src/labs/lesson.ts'
 import { LABS } from '../../../src/labs/registry.ts'
+import { isBuildScenarioName } from '../../../src/narration/story/finishedRun.ts'
 import { publicScenario, publicText, validationErrors } from '../../support/scenarios.ts'
 
 const MAX_SUMMARY_LENGTH = 200
@@ -35,7 +36,8 @@ describe.each(loaded)('$id', ({ scenarios, blankScenario, views }) => {
     tags: ['slow'],
   }, () => {
     const names = scenarios.map(({ name }) => name)
-    const needsLesson = (name: string) => name !== blankScenario && publicScenario(name).goal === undefined
+    const needsLesson = (name: string) =>
+      name !== blankScenario && !isBuildScenarioName(name) && publicScenario(name).goal === undefined
     expect(names.filter((name) => needsLesson(name) && !(name in byScenario))).toEqual([])
     expect(Object.keys(byScenario).filter((name) => name !== blankScenario && !names.includes(name))).toEqual([])
   })
