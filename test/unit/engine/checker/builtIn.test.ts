@@ -14,6 +14,8 @@ const BOUNDS = { states: 30, losses: 1, duplicates: 1, crashes: 1, rounds: 1 }
  * none.
  */
 const VIOLATIONS = {
+  // With successor lists of two, a crash of one of three nodes leaves too few principals.
+  'chord-build': ['SufficientPrincipals', 'SufficientPrincipals'],
   'chord-broken-no-ring': ['AtLeastOneRing'],
   'chord-broken-no-ring-corrected': ['AtLeastOneRing'],
   'chord-challenge-no-ring': ['AtLeastOneRing'],
