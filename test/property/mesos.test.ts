@@ -34,10 +34,10 @@ describe('the generated clusters meet the conditions of the laws', () => {
       return run.kernel
     })
 
-  test('most fault-free clusters have no endless task', () => {
-    const results = fc
-      .sample(faultFreeClusters, { numRuns: 12, seed: 1 })
-      .map((scenario) => simulate(narratedMesosProtocol, scenario))
+  test('most fault-free clusters have no endless task', async () => {
+    const results = (await fc.sample(faultFreeClusters, { numRuns: 12, seed: 1 })).map((scenario) =>
+      simulate(narratedMesosProtocol, scenario),
+    )
     const finite = results.filter(({ tasks }) => tasks.length > 0 && tasks.every(({ state }) => state !== 'running'))
     expect(finite.length).toBeGreaterThanOrEqual(6)
   })

@@ -5,6 +5,7 @@ import { CORE_TOPICS, formatTopicPath } from '../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import { usePreferences } from '../../store/preferences.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { listSearchableCommands } from '../../store/searchableCommands.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
@@ -16,9 +17,10 @@ import { ADD_KEY_STEPS_TO_LECTURE_COMMAND, ADD_TO_LECTURE_COMMAND } from '../lec
 import { lectureCommands } from '../lecture/lectureCommands.ts'
 import { downloadScenario } from '../routing/downloadScenario.ts'
 import { openNewScenario } from '../routing/newScenario.ts'
-import { navigateToPath } from '../routing/openPath.ts'
 import { openFilePicker } from '../routing/scenarioFiles.ts'
 import { copyEmbedCode, copyLinkToCurrentStep } from '../routing/shareLinks.ts'
+import { rememberPresentedScreen } from '../search/lectureDetour.ts'
+import { openSearchTarget } from '../search/openSearchTarget.ts'
 import { toggleTheme } from '../shell/useTheme.ts'
 import { OWN_CODE_TOOLS } from '../topic/ownCodeTools.ts'
 import { startTour } from '../tour/tourStore.ts'
@@ -31,15 +33,13 @@ import {
   isRunActive,
 } from './appCommand.ts'
 import { commandsWithShortcuts } from './keyCommands.ts'
-import { seekToStep } from './stepCommands.ts'
+import { protectingAnswer, seekToStep } from './stepCommands.ts'
 
 const otherCommands: readonly AppCommand[] = [
   ...defineCommands('view', {
     home: {
       title: 'Go to the home page',
-      run: () => {
-        location.hash = '/'
-      },
+      run: () => openSearchTarget({ path: '/' }),
       enabled: () => mainView.getState().page?.kind !== 'home',
     },
     'first-minute': { title: 'Restart the tour', keywords: 'introduction tutorial first minute', run: startTour },
@@ -92,7 +92,11 @@ const otherCommands: readonly AppCommand[] = [
 ]
 
 const createPageCommand = (title: string, path: string, keywords: string) =>
-  defineCommand('topics', `page${path.replaceAll('/', '-')}`, { title, keywords, run: () => navigateToPath(path) })
+  defineCommand('topics', `page${path.replaceAll('/', '-')}`, {
+    title,
+    keywords,
+    run: () => openSearchTarget({ path }),
+  })
 
 const topicCommands = [
   ...CORE_TOPICS.map((topic) =>
@@ -127,9 +131,12 @@ function listCommandsOfFigure(known: readonly AppCommand[]): AppCommand[] {
  */
 export function listCommands(labCommands: readonly LabCommand[] = []): readonly AppCommand[] {
   const run = getActiveRun()
+  // An unanswered question offers no changes of its run.
+  const isAllowed = ({ group }: AppCommand) =>
+    group !== 'actions' || !useCurrentLectureStopStore.getState().isQuestionOpen
   const commands = [
     ...commandsWithShortcuts,
-    ...labCommands.map((command) => defineCommand('actions', command.id, command)),
+    ...labCommands.map((command) => defineCommand('actions', command.id, command)).filter(isAllowed),
     ...(run === undefined ? [] : branchCommands(run)),
     ...topicCommands,
     ...lectureCommands,
@@ -146,8 +153,10 @@ export function listCommands(labCommands: readonly LabCommand[] = []): readonly 
 export function createGoToStepCommand(step: number): AppCommand {
   return defineCommand('steps', `step-${step}`, {
     title: `Go to step ${step}`,
-    run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
-    enabled: createActiveRunPredicate(({ recording, length }) => step <= recording.timelinePositionOf(length)),
+    ...protectingAnswer({
+      run: () => seekToStep(getActiveRun()?.recording.stopAt(step)),
+      enabled: createActiveRunPredicate(({ recording, length }) => step <= recording.timelinePositionOf(length)),
+    }),
   })
 }
 
@@ -155,7 +164,10 @@ const newScenarioCommands = LABS.map((lab) =>
   defineCommand('scenarios', `new-${lab.id}`, {
     title: `New scenario: ${lab.title}`,
     keywords: 'blank create',
-    run: () => void lab.loadContents().then(openNewScenario, () => showLoadErrorNotice('the lab')),
+    run() {
+      rememberPresentedScreen()
+      lab.loadContents().then(openNewScenario, () => showLoadErrorNotice('the lab'))
+    },
   }),
 )
 

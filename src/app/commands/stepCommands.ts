@@ -72,7 +72,7 @@ function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): Comma
 }
 
 /** In self-study mode, a move forward during an open question would reveal its answer, so it only shows a warning. */
-const protectingAnswer = ({ run, enabled }: CommandBehavior): CommandBehavior => ({
+export const protectingAnswer = ({ run, enabled }: CommandBehavior): CommandBehavior => ({
   run: () => (getLecturePlayer()?.warnBeforeRevealingAnswer() ? undefined : run()),
   enabled,
 })

@@ -1,5 +1,6 @@
 import { create } from 'zustand'
 import { mainView } from '../../store/view.ts'
+import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { isInLecture, type LectureProgress, useLecture } from '../lecture/lectureStore.ts'
 import { enterPresenterMode } from '../presenter/presenterMode.ts'
 import { writeCurrentViewToUrl } from '../routing/links.ts'
@@ -19,7 +20,14 @@ export function rememberPresentedScreen(): void {
   if (useLectureDetour.getState() !== undefined || !mainView.getState().presenting || !isInLecture()) return
   writeCurrentViewToUrl()
   const { id, lecture } = useLecture.getState()
-  useLectureDetour.setState({ id, lecture, path: location.hash.slice(1) }, true)
+  const { hash } = location
+  useLectureDetour.setState({ id, lecture, path: hash.slice(1) }, true)
+  // The browser's Back button also ends the detour.
+  const stopListening = listenToWindow({ hashchange: () => location.hash === hash && forgetLectureDetour() })
+  const unsubscribe = useLectureDetour.subscribe(() => {
+    stopListening()
+    unsubscribe()
+  })
 }
 
 export function returnFromLectureDetour(): void {

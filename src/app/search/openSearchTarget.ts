@@ -3,6 +3,7 @@ import { showErrorNotice } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { jumpToStep, switchSteppingMode } from '../../store/player/player.ts'
 import { whenRunIsFullyRecorded } from '../../store/player/steppingMode.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { openUserManual, userManualUrl } from '../../ui/manualUrl.ts'
 import { showGlossaryTerm } from '../dialogs/dialogStore.ts'
 import { leaveLecture } from '../lecture/lectureStore.ts'
@@ -34,6 +35,8 @@ export function openSearchTarget(target: SearchTarget): void {
   if ('term' in target) return showGlossaryTerm(target.term)
   if ('manual' in target) return openUserManual(userManualUrl(target.manual, target.anchor))
   rememberPresentedScreen()
-  if ('path' in target) navigateToPath(target.path)
+  // Self-study mode warns before it shows an answer, so a student stays in that mode.
+  const { isStudying } = useCurrentLectureStopStore.getState()
+  if ('path' in target) navigateToPath(isStudying ? target.path.replace('/screen/', '/study/') : target.path)
   else void openLessonAtKeyStep(target.lesson, target.keyStep)
 }
