@@ -2,7 +2,7 @@ import { MemoryLimitError } from '../engine/checker/memoryBudget.ts'
 
 const BYTES_PER_MB = 2 ** 20
 /** V8 counts the young generation in its heap limit, but long-lived objects cannot use that part. */
-const YOUNG_GENERATION_BYTES = 48 * BYTES_PER_MB
+const YOUNG_GENERATION_BYTES = 96 * BYTES_PER_MB
 /**
  * The share of the free heap that the model checker plans to use. The rest is for the garbage collector: when the heap
  * is nearly full, the collector runs constantly and then aborts the process.
