@@ -35,7 +35,7 @@ export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
           data-flying={record.id}
           data-tone={look.tone}
           aria-haspopup="menu"
-          title={`Sent by ${record.from}`}
+          aria-label={`${opened.protocol.label(record.message, opened.frame)} to ${record.to} from ${record.from}: open the message menu`}
           onClick={(event) => {
             const box = event.currentTarget.getBoundingClientRect()
             setMenu({ message: record.id, at: { x: box.left, y: box.bottom } })
