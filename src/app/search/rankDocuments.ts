@@ -16,7 +16,7 @@ const MIN_MATCHED_SHARE = 0.45
 /** One word of a query, and the documents that contain it or its synonyms. */
 export interface QueryWord {
   readonly hits: ReadonlyMap<SearchDocument['id'], SearchResult>
-  /** The stems in the index that the word stands for. */
+  /** The stems in the index that match the word. */
   readonly stems: ReadonlySet<string>
   readonly rarity: number
 }

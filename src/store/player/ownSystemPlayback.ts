@@ -21,7 +21,7 @@ export function playChangeOfOwnSystem({ opened, undoHistory }: SessionState, bef
   })
 }
 
-/** Whether the run is at its end or on its way there. Otherwise, the user is stepping through it. */
+/** Whether the run is at its end or is playing to its end. Otherwise, the user is stepping through it. */
 export const isAtOrNearEnd = ({ cursor, length, isRecording }: LoadedRun, targetKeyStep: number | undefined): boolean =>
   (targetKeyStep ?? cursor) === length || (hasUnplayedChange && isRecording)
 

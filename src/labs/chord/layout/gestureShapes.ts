@@ -22,7 +22,7 @@ export const findIdNearPoint = (layout: RingLayout, point: Point, reach: number)
     : Math.round(ringIdAtPoint(layout, point)) % layout.size
 
 /** Returns the identifier that an arrow key leads to. */
-export function stepAlongRing({ size, radius }: RingLayout, id: DhtId, direction: -1 | 1): DhtId {
+export function findAdjacentId({ size, radius }: RingLayout, id: DhtId, direction: -1 | 1): DhtId {
   const step = Math.max(1, Math.floor((MIN_STEP_px * size) / (2 * Math.PI * radius)))
   return (id + direction * step + size) % size
 }

@@ -16,7 +16,7 @@ export interface FrameworkTaskLine {
   /** From the longest version to the shortest. */
   readonly texts: readonly string[]
   readonly isActive?: boolean
-  /** The names of the tasks whose size the line stands for. */
+  /** The names of the tasks whose size the line shows. */
   readonly sizedTasks?: readonly string[] | undefined
   /** The resources of the single task, until the master has received it. */
   readonly demand?: Resources | undefined

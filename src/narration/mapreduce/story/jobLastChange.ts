@@ -21,7 +21,7 @@ const ACTION_NOUNS: Readonly<Record<string, string>> = {
   slow: 'new speed',
 }
 
-const isBuiltByUser = ({ scenario }: FinishedJobRun) => isBlankScenarioName(scenario.basedOn)
+const isBasedOnBlankScenario = ({ scenario }: FinishedJobRun) => isBlankScenarioName(scenario.basedOn)
 
 /** Returns the user's latest placement, unless the user has added an action since. */
 export function findLastUserPlacement({
@@ -67,7 +67,7 @@ function describeLastAction(run: FinishedJobRun, isOutputSafe: boolean): JobStat
   const isAfterJob = step.index > (findJobEnd(run)?.index ?? Infinity)
   if (action.do === 'addWorker') return describeAddedWorker(run, node, isAfterJob)
   // In a lesson, the comparison with the original run shows that a late fault changes nothing.
-  if (!isAfterJob || !isBuiltByUser(run)) return undefined
+  if (!isAfterJob || !isBasedOnBlankScenario(run)) return undefined
   const name = run.end.state(node)?.role === 'worker' ? `worker ${node}` : `the ${node}`
   if (action.do === 'crash' && isOutputSafe)
     return {

@@ -13,13 +13,13 @@ import { mainView } from '../../../../store/view.ts'
 import type { DragBehavior, DropPreview } from '../../../../ui/stage/drag/dragBehavior.ts'
 import { CircleAtPoint } from '../../../dht/CircleAtPoint.tsx'
 import {
+  findAdjacentId,
   findIdNearPoint,
   KEY_HANDLE_RADIUS,
   type KeyHandleShape,
   layOutDraggedKey,
   layOutPreviewedRoute,
   type PreviewedRoute,
-  stepAlongRing,
 } from '../../layout/gestureShapes.ts'
 import { layOutOwnerRange } from '../../layout/lookupRouteShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
@@ -146,7 +146,7 @@ export function createKeyDragBehavior(
     start: lookup.key,
     // A hand rarely follows the circle, so only the direction from the center counts.
     targetAt: ({ to }) => findIdNearPoint(layout, to, Number.POSITIVE_INFINITY) as DhtId,
-    adjacentTarget: (key, direction) => stepAlongRing(layout, key, direction),
+    adjacentTarget: (key, direction) => findAdjacentId(layout, key, direction),
     preview: (key) => previewKey(key),
   }
 }

@@ -14,7 +14,7 @@ import { FigureSpaceContext } from '../../../../ui/marks/FigureHtmlBox.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
 import { CircleAtPoint } from '../../../dht/CircleAtPoint.tsx'
-import { findIdNearPoint, GHOST_NODE_RADIUS, layOutGhostNode, stepAlongRing } from '../../layout/gestureShapes.ts'
+import { findAdjacentId, findIdNearPoint, GHOST_NODE_RADIUS, layOutGhostNode } from '../../layout/gestureShapes.ts'
 import { type ChordRingShapes, findRingNodeAtPoint } from '../../layout/ringShapes.ts'
 import { RingCaptions } from './RingAnnotations.tsx'
 
@@ -133,7 +133,7 @@ export function createNewNodeDragBehavior(
     title: 'Place a new node on the ring',
     start,
     targetAt: ({ to }) => findIdNearPoint(layout, to, REACH) ?? start,
-    adjacentTarget: (id, direction) => stepAlongRing(layout, id, direction),
+    adjacentTarget: (id, direction) => findAdjacentId(layout, id, direction),
     preview(id) {
       const action = findAction(id)
       return {

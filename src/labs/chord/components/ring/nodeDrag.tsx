@@ -5,7 +5,7 @@ import { startDrag } from '../../../../store/dragStore.ts'
 import type { MenuItem } from '../../../../ui/menus/ContextMenu.tsx'
 import { DragPreviewLabel, DropTargetOutline } from '../../../../ui/stage/drag/DragGhost.tsx'
 import type { DragBehavior } from '../../../../ui/stage/drag/dragBehavior.ts'
-import { findIdNearPoint, stepAlongRing } from '../../layout/gestureShapes.ts'
+import { findAdjacentId, findIdNearPoint } from '../../layout/gestureShapes.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import { createActionsToChangeNodeId, findKeysReassignedByNodeMove, narrateNodeMove } from '../../model/nodeMove.ts'
 import { findRingNodeIndex } from '../../model/ringSnapshot.ts'
@@ -30,7 +30,7 @@ export function createRingNodeDragBehavior(
     title: `Move node ${id} along the ring`,
     start: id,
     targetAt: ({ to }) => findIdNearPoint(layout, to, SNAP_BACK_DISTANCE) ?? id,
-    adjacentTarget: (newId, direction) => stepAlongRing(layout, newId, direction),
+    adjacentTarget: (newId, direction) => findAdjacentId(layout, newId, direction),
     preview(newId) {
       const tag = <DragPreviewLabel at={ringPointAtId(layout, newId)} text={String(newId)} height={38} />
       if (findRingNodeIndex(snapshot, newId) !== undefined) {
