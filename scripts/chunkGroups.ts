@@ -12,7 +12,7 @@ const CHECKER =
   /src\/engine\/checker\/(?:storage\/(?!plainData)|state(?:Space|Vector)|interleavings|successor|symmetry|actionExecutor|node(?:Transitions|Inputs)|operationHistories|trackedWorld|earlyTimeouts|memoryBudget)/
 /** Only exports, formulas and the user's own code need these packages, so a lesson must not load them. */
 const LARGE_PACKAGES =
-  /hashes\/(?:sha2|_u64)|katex|papaparse|pdf-lib|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
+  /hashes\/(?:sha2|_u64)|katex|papaparse|pdf-lib|pdfjs-dist|idb-keyval|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 
 /** A group whose `name` and `test` receive the result of `toModulePath` instead of the module id. */
 interface ChunkGroup extends Omit<Rolldown.CodeSplittingGroup, 'name' | 'test'> {

@@ -3,6 +3,7 @@ import { breakpointsPlugin } from './breakpointsPlugin.ts'
 import { katexFontsPlugin } from './katexFontsPlugin.ts'
 import { lectureOutlinesPlugin } from './lectureOutlinesPlugin.ts'
 import { packageVersionPlugin } from './packageVersionPlugin.ts'
+import { pdfDataPlugin } from './pdfDataPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 import { searchIndexPlugin } from './search/plugin.ts'
 import { thumbnailsPlugin } from './thumbnailsPlugin.ts'
@@ -11,6 +12,7 @@ import { thumbnailsPlugin } from './thumbnailsPlugin.ts'
 export const sourcePlugins = (): Plugin[] => [
   breakpointsPlugin(),
   katexFontsPlugin(),
+  pdfDataPlugin(),
   scenarioTextsPlugin(),
   thumbnailsPlugin(),
   lectureOutlinesPlugin(),

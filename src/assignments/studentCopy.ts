@@ -59,6 +59,8 @@ function copySource(stop: LectureStop, scenario: Scenario | undefined): object {
       return { text: true }
     case 'practice':
       return pick(stop, 'practice')
+    case 'pdf':
+      throw new Error('An assignment cannot show pages of a PDF.')
   }
 }
 

@@ -8,12 +8,13 @@ type FileStop = LectureFile['sections'][number]['stops'][number]
 
 /** Finds the fields of key steps that do not fit their kind of stop. The player would have to ignore them. */
 export function findKeyStepErrors(
-  { scenario, page, text, practice, beats = [] }: FileStop,
+  { scenario, page, text, practice, pdf, beats = [] }: FileStop,
   stopPath: string,
   assignment?: AssignmentSettings,
 ) {
   const isStudentCopy = assignment?.student_copy === true
   const hasFigure = scenario !== undefined || page !== undefined
+  if (pdf && assignment) return [{ path: `${stopPath}.pdf`, text: 'an assignment cannot show pages of a PDF' }]
   return beats.flatMap((keyStep, i): ValidationError[] => {
     const { id, points, at, check, body, choices, answer, task } = keyStep
     const path = `${stopPath}.beats[${i}]`
@@ -34,6 +35,8 @@ export function findKeyStepErrors(
         'only a task with functions has a hidden input',
       ],
       [task?.allowed && !isStudentCopy, 'task.allowed', 'only a students’ copy has this field; set it in the scenario'],
+      [pdf && i > 0, '', 'a page of a PDF has only one key step'],
+      [pdf && (at || keyStep.claim || body || choices || answer), '', 'a page of a PDF has only speaker notes'],
       [practice && body, 'body', 'a practice problem cannot have a body'],
       [text && at, 'at', 'a text screen has no step to show'],
       [practice && at && !/^\d{1,15}$/.test(at), 'at', 'expected the seed of a problem, such as "4821"'],

@@ -1,5 +1,6 @@
 import type { AssignmentSettings, LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import { type LectureStopWithOptionalId, listWrittenIds, withLectureIds } from '../engine/lecture/lectureIds.ts'
+import { PDF_PAGE_SCREEN } from '../engine/lecture/lecturePdfs.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { parseLectureJson, validateLectureDocument } from '../engine/lecture/parseLectureFile.ts'
 import {
@@ -115,9 +116,9 @@ async function readStop(
   assignment: AssignmentSettings | undefined,
 ): Promise<LectureStopWithOptionalId | ValidationError[]> {
   const { scenario, beats, ...rest } = stop
-  const { page, text, practice } = rest
-  if ([scenario, page, text, practice].filter((source) => source !== undefined).length !== 1) {
-    return [{ path, text: 'expected exactly one of the fields "scenario", "page", "text" and "practice"' }]
+  const { page, text, practice, pdf } = rest
+  if ([scenario, page, text, practice, pdf].filter((source) => source !== undefined).length !== 1) {
+    return [{ path, text: 'expected exactly one of the fields "scenario", "page", "text", "practice" and "pdf"' }]
   }
   const errors = findKeyStepErrors(stop, path, assignment)
   if (errors.length > 0) return errors
@@ -127,6 +128,7 @@ async function readStop(
       ? withKinds({ ...rest, ...source, beats: keySteps })
       : [createExpectedGotError(`${path}.beats`, 'at least one key step', beats)]
   if (text) return withKeySteps({}, beats)
+  if (pdf) return withKeySteps({}, beats ?? [PDF_PAGE_SCREEN])
   if (practice !== undefined) {
     if (catalog.problemTypes.includes(practice)) return withKeySteps({}, beats ?? [DEFAULT_PRACTICE_SCREEN])
     return [createExpectedGotError(`${path}.practice`, 'a type of practice problem', practice, catalog.problemTypes)]

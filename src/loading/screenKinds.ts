@@ -3,7 +3,7 @@ import type { LectureStopWithOptionalId } from '../engine/lecture/lectureIds.ts'
 import type { ScreenKind } from '../engine/lecture/lectureKeyStep.ts'
 
 /** The fields from which the kind of a stop follows in a file. */
-type WrittenSource = Partial<Record<'scenario' | 'page' | 'text' | 'practice', unknown>>
+type WrittenSource = Partial<Record<'scenario' | 'page' | 'text' | 'practice' | 'pdf', unknown>>
 
 export interface WrittenKeyStep extends Partial<Record<'choices' | 'answer' | 'task', unknown>> {
   readonly at?: string | undefined
@@ -14,6 +14,7 @@ const STOP_FIELDS: Record<StopKind, keyof WrittenSource> = {
   page: 'page',
   text: 'text',
   practice: 'practice',
+  pdf: 'pdf',
 }
 
 /** A key step has the first kind whose test it passes. */

@@ -58,6 +58,7 @@ async function checkStop(stop: LectureStop, loadScenario: ScenarioLoader): Promi
       return checkPage(stop.page, stop.beats)
     case 'text':
     case 'practice':
+    case 'pdf':
       return []
   }
 }

@@ -18,6 +18,7 @@ const SLIDE_FORMS: Record<StopKind, 'picture' | 'text' | 'problem'> = {
   page: 'picture',
   text: 'text',
   practice: 'problem',
+  pdf: 'picture',
 }
 
 /**

@@ -8,6 +8,7 @@ import { findCourseTopic } from '../../labs/topics.ts'
 import { SvgGroupWithHiddenText } from '../../ui/stage/ThumbnailParts.tsx'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
 import { formatUrlPathAtMiddleKeyStep, RUN_THUMBNAIL_SIZE, TOPIC_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
+import { PdfPageThumbnail } from '../pdf/PdfPageThumbnail.tsx'
 import { ErrorBoundary } from '../shell/ErrorBoundary.tsx'
 import type { FigureOfLectureStop } from './preview/drawStopThumbnail.tsx'
 import styles from './StopThumbnail.module.css'
@@ -26,6 +27,8 @@ export function LectureStopThumbnail({ stop }: { stop: LectureStop }) {
     }
     case 'practice':
       return <PencilLine className={styles.icon} />
+    case 'pdf':
+      return <PdfPageThumbnail pdf={stop.pdf} />
   }
 }
 
@@ -42,7 +45,7 @@ function FigureThumbnail({ stop: { scenario, page, beats } }: { stop: LectureSto
   return <DrawnThumbnail scenario={scenario} page={page} at={beats[beats.length >> 1]?.at ?? ''} />
 }
 
-/** A lecture can have 200 stops, so they are simulated one at a time. */
+/** A lecture can have 1,000 stops, so they are simulated one at a time. */
 let thumbnailQueue: Promise<unknown> = Promise.resolve()
 
 /** The build draws only the stops of the built-in lectures. Any other stop is run and drawn here. */

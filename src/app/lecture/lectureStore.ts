@@ -69,6 +69,7 @@ export function isLectureScreenShown(): boolean {
     case 'page':
       return page?.kind === 'lab' && `${page.lab}/${page.id}` === stop.page
     case 'text':
+    case 'pdf':
       return false
     case 'practice':
       return page?.kind === 'practice' && page.rest.split('/')[1] === stop.practice

@@ -63,6 +63,7 @@ export async function showScreenOfOpenLecture(requested: LectureScreen): Promise
       switch (stop?.kind) {
         case undefined:
         case 'text':
+        case 'pdf':
           showWithoutFigure(screen)
           return undefined
         case 'practice':

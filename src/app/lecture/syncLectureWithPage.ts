@@ -72,7 +72,7 @@ function writeScreenToUrl({ screen, isLoading }: LectureProgress, before: Lectur
 }
 
 /** A text screen shows its body and its question itself. */
-const HAS_SIDE_PANEL: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true }
+const HAS_SIDE_PANEL: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true, pdf: false }
 
 /** Tells the run page and the lab pages which key steps and topic line to show. */
 function publishScreen(): void {

@@ -50,18 +50,27 @@ export type StopSource =
   | Source<'text', object>
   /** The ID of a type of practice problem. */
   | Source<'practice', { readonly practice: string }>
+  /** A page of the lecturer's own slides. Its only key step holds the speaker notes. */
+  | Source<'pdf', { readonly pdf: PdfPageReference }>
+
+export interface PdfPageReference {
+  /** The name of the PDF beside the lecture's JSON. The app names a PDF by the hash of its content. */
+  readonly file: string
+  /** The first page has the number 1. */
+  readonly page: number
+}
 
 type Source<Kind, Fields> = { readonly kind: Kind } & Fields & {
-    readonly [Other in Exclude<'scenario' | 'page' | 'practice', keyof Fields>]?: undefined
+    readonly [Other in Exclude<'scenario' | 'page' | 'practice' | 'pdf', keyof Fields>]?: undefined
   }
 
 export type StopKind = StopSource['kind']
 
 /** Whether a stop shows a run or a page, whose results a key step can check and a task can change. */
 export const hasFigure = ({ kind }: StopSource): boolean =>
-  ({ run: true, page: true, text: false, practice: false })[kind]
+  ({ run: true, page: true, text: false, practice: false, pdf: false })[kind]
 
-/** One run, page, text or practice problem of a lecture. */
+/** One run, page, text, practice problem or PDF page of a lecture. */
 export type LectureStop<KeyStep = LectureKeyStep> = { readonly id: string } & StopFields<KeyStep> & StopSource
 
 export interface StopFields<KeyStep = LectureKeyStep> {
@@ -86,13 +95,16 @@ export type LectureScreen =
   | { readonly section: number; readonly stop?: undefined; readonly keyStep?: undefined }
   | { readonly section: number; readonly stop: number; readonly keyStep: number }
 
+/** A section that starts with a PDF page needs no title screen, because the lecturer's slides have their own. */
+export const hasTitleScreen = ({ stops }: Pick<LectureSection, 'stops'>): boolean => stops[0]?.kind !== 'pdf'
+
 /** Lists a lecture's screens in order, skipping optional stops. A section with only optional stops is skipped too. */
 export function listLectureScreens({ sections }: Pick<LectureDocument, 'sections'>): LectureScreen[] {
   return sections.flatMap(({ stops }, section) => {
     const screens = stops.flatMap(({ optional, beats }, stop) =>
       optional ? [] : beats.map((_, keyStep) => ({ section, stop, keyStep })),
     )
-    return screens.length === 0 ? [] : [{ section }, ...screens]
+    return screens.length > 0 && hasTitleScreen({ stops }) ? [{ section }, ...screens] : screens
   })
 }
 
@@ -108,7 +120,7 @@ const SCREEN_MARKS: Record<ScreenKind, object> = {
   task: {},
   problem: {},
 }
-const STOP_MARKS: Record<StopKind, object> = { run: {}, page: {}, text: { text: true }, practice: {} }
+const STOP_MARKS: Record<StopKind, object> = { run: {}, page: {}, text: { text: true }, practice: {}, pdf: {} }
 
 /** Keeps the order of the fields, because links and hashes depend on it. */
 const replaceKind = (value: object, marks: object): object =>

@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { limitedListSchema, textSchema } from '../scenario/schema.ts'
+import { integerSchema, limitedListSchema, textSchema } from '../scenario/schema.ts'
 import {
   isObject,
   optionalField,
@@ -11,7 +11,10 @@ import { lectureIdSchema, lectureKeyStepSchema } from './keyStepSchema.ts'
 import { LECTURE_SCHEMA_VERSION } from './lecture.ts'
 
 /** The limits of a lecture file. `stops` applies to the whole lecture, and `keySteps` to each stop. */
-export const LECTURE_LIMITS = { characters: 5_000_000, sections: 50, stops: 200, keySteps: 100, title: 200 } as const
+export const LECTURE_LIMITS = { characters: 5_000_000, sections: 50, stops: 1_000, keySteps: 100, title: 200 } as const
+
+/** `pages` applies to each PDF, and `bytes` to all PDFs of a lecture together. */
+export const PDF_LIMITS = { pages: 500, bytes: 100_000_000 } as const
 
 const title = textSchema(LECTURE_LIMITS.title)
 
@@ -42,6 +45,13 @@ const stop = strictObjectSchema({
   ),
   text: optionalField('If true, the stop has no figure. Its screens are text or questions.', v.literal(true)),
   practice: optionalField('A type of practice problem, such as "chord-lookup".', textSchema(40)),
+  pdf: optionalField(
+    'A page of a PDF, with `file` and `page`. The PDF is in the same zip file as the lecture.',
+    strictObjectSchema({
+      file: withDescription('The name of the PDF.', textSchema(200)),
+      page: withDescription('The number of the page, starting at 1.', integerSchema(1, PDF_LIMITS.pages)),
+    }),
+  ),
   beats: optionalField(
     "The key steps, one for each screen. The default for a scenario is the scenario's own key steps.",
     limitedListSchema(lectureKeyStepSchema, LECTURE_LIMITS.keySteps, 'key steps'),

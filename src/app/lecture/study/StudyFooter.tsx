@@ -34,7 +34,7 @@ import { ScrollDownButton } from './ScrollDownButton.tsx'
 import styles from './StudyFooter.module.css'
 import { listStudyStops, numberStudyScreen, type StudyStop } from './studyStops.ts'
 
-const HAS_LAB_VIEW: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true }
+const HAS_LAB_VIEW: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true, pdf: false }
 
 /** The footer of self-study mode: the step buttons, and the student's progress through the lecture. */
 export function StudyFooter() {

@@ -30,4 +30,4 @@ export const NEW_PRACTICE_STOP: LectureStopWithOptionalId = {
 
 /** Whether the user can add screens to a stop, choose their kinds, and give them a body. */
 export const hasEditableScreens = ({ kind }: StopSource): boolean =>
-  ({ run: true, page: true, text: true, practice: false })[kind]
+  ({ run: true, page: true, text: true, practice: false, pdf: false })[kind]
