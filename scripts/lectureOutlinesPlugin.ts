@@ -17,6 +17,12 @@ export const readLectures = (): LectureFile[] =>
     .map((file) => JSON.parse(readFileSync(`${FOLDER}/${file}`, 'utf8')) as LectureFile)
     .filter(({ assignment }) => assignment === undefined)
 
+/** Counts the key steps of the core, and the title screen of each section that has any. */
+const countCoreScreens = ({ sections }: LectureFile): number =>
+  sections
+    .map(({ stops }) => stops.flatMap(({ optional, extended, beats = [] }) => (optional || extended ? [] : beats)))
+    .reduce((count, { length }) => (length === 0 ? count : count + length + 1), 0)
+
 /** A Vite plugin that gives the pages the contents of the built-in lectures and chapters, without their screens. */
 export function lectureOutlinesPlugin(): Plugin {
   return {
@@ -28,6 +34,7 @@ export function lectureOutlinesPlugin(): Plugin {
       if (id !== `\0${OUTLINES_ID}`) return undefined
       const outlines = readLectures().map((lecture) => ({
         ...lecture,
+        coreScreenCount: countCoreScreens(lecture),
         minutes: estimateStudyMinutes(
           lecture.sections.flatMap(({ stops }) =>
             stops.map(({ beats = [], ...stop }) => withKinds({ ...stop, beats })),

@@ -15,6 +15,7 @@ import { type DialogName, useDialogs } from './dialogs/dialogStore.ts'
 import { AppHeader } from './header/AppHeader.tsx'
 import { useCurrentProtocolLayer } from './layer/useCurrentProtocolLayer.ts'
 import { useIsChoosingLectureStep } from './lecture/editor/choosingStep.ts'
+import { toWholeLectureId } from './lecture/lectureTitles.ts'
 import { LECTURE_URL_HANDLERS } from './lecture/routing/lectureRouting.ts'
 import { useSpeakerViewSync } from './lecture/speaker/useSpeakerViewSync.ts'
 import { useOfflinePreparation } from './offline/useOfflinePreparation.ts'
@@ -139,7 +140,7 @@ function AppShell() {
         {page?.kind === 'topic' && <PageOfTopic key={page.id} {...page} />}
         {page?.kind === 'teach' && <TeachPage />}
         {page?.kind === 'grade' && <GradingPage rest={page.rest} />}
-        {page?.kind === 'lecture' && <LecturePage key={page.id} page={page} />}
+        {page?.kind === 'lecture' && <LecturePage key={toWholeLectureId(page.id)} page={page} />}
         {page?.kind === 'editor' && <EditorPage />}
         {page?.kind === 'practice' && <PracticePage rest={page.rest} />}
         {page?.kind === 'section' && <SectionPage page={page} />}

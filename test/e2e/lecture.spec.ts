@@ -246,6 +246,8 @@ for (const id of ['lecture-1', 'lecture-2'])
     await expect(lecture.wholeVersion(page)).toHaveAttribute('aria-pressed', 'true')
     await lecture.coreVersion(page).click()
     await expect(lecture.coreVersion(page)).toHaveAttribute('aria-pressed', 'true')
+    await expect(page).toHaveURL(new RegExp(`#/${id}-core$`))
+    await expect(lecture.coreVersion(page)).toBeFocused()
     await lecture.start(page).click()
     await expect(lecture.screenNumber(page)).toHaveText('1')
     await page.keyboard.type('50')
@@ -255,6 +257,23 @@ for (const id of ['lecture-1', 'lecture-2'])
     await page.keyboard.press('PageDown')
     await expect(lecture.endNote(page)).toBeVisible()
   })
+
+test('the Teach page presents the core, with its planned length and a short link', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write'])
+  await open(page, '#/teach')
+  await lecture.presentCore(page).first().click()
+  await expect(page).toHaveURL(/#\/lecture-1-core\/screen\//)
+  const opening = context.waitForEvent('page')
+  await page.keyboard.press('s')
+  const speaker = await opening
+  await expect(speakerView.plannedMinutes(speaker)).toHaveValue('50')
+  await speaker.close()
+  await open(page, '#/lecture-1-core')
+  await expect(lecture.coreVersion(page)).toHaveAttribute('aria-pressed', 'true')
+  await lecture.share(page).click()
+  await expect(common.infoNotices(page)).toBeVisible()
+  expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(/#\/lecture-1-core$/)
+})
 
 test('a stop that is ticked in the core keeps its checkbox, and the whole lecture keeps its short link', async ({
   page,

@@ -6,6 +6,8 @@ import type { LectureDocument, LectureSection, LectureStop } from '../../engine/
 export interface LectureOutline extends Omit<LectureDocument, 'sections'> {
   /** The estimated time that a student needs. */
   readonly minutes: number
+  /** The number of screens without the extended and optional stops. */
+  readonly coreScreenCount: number
   readonly sections: readonly (Omit<LectureSection, 'stops'> & {
     readonly stops: readonly Omit<LectureStop, 'beats' | 'kind'>[]
   })[]

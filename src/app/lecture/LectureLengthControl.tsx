@@ -1,6 +1,6 @@
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
-import { withStopsIncluded } from './lectureScreens.ts'
+import { listExtendedStops, withExtendedStopsIncluded } from './lectureCore.ts'
 import { estimateLectureMinutes } from './speaker/schedule.ts'
 
 interface LectureLengthControlProps {
@@ -10,9 +10,9 @@ interface LectureLengthControlProps {
 
 /** Includes or leaves out all extended stops at once. A lecture without such stops has only one length. */
 export function LectureLengthControl({ lecture, onChange }: LectureLengthControlProps) {
-  const stops = lecture.sections.flatMap((section) => section.stops).filter(({ extended }) => extended)
+  const stops = listExtendedStops(lecture)
   if (stops.length === 0) return null
-  const withExtendedStops = (isIncluded: boolean) => withStopsIncluded(lecture, stops, isIncluded)
+  const withExtendedStops = (isIncluded: boolean) => withExtendedStopsIncluded(lecture, isIncluded)
   const minutes = (isWhole: boolean) => estimateLectureMinutes(withExtendedStops(isWhole).sections)
   const omitted = stops.filter(({ optional }) => optional).length
   return (

@@ -28,6 +28,7 @@ import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
 import { countScreensBefore, findAdjacentScreen, withLectureStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
+import { findBuiltInLectureId, findBuiltInVersion } from './loadLecture.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
 import { copyLectureLink } from './routing/lectureLink.ts'
 import { MistakeReview } from './study/MistakeReview.tsx'
@@ -83,7 +84,16 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
   const select = (changed: LectureDocument) => {
     // A built-in lecture is recognized by its identity, and only then has its short link.
     const isOriginal = areEqualAsJson(listLectureScreens(changed), listLectureScreens(page.lecture))
-    useLecture.setState({ id, lecture: isOriginal ? page.lecture : changed, screen: current })
+    const selected = isOriginal ? page.lecture : (findBuiltInVersion(id, changed) ?? changed)
+    useLecture.setState({ id, lecture: selected, screen: current })
+  }
+  const selectLength = (changed: LectureDocument) => {
+    const version = findBuiltInVersion(id, changed)
+    const versionId = version && findBuiltInLectureId(version)
+    if (versionId === undefined || versionId === id) return select(changed)
+    // The core has its own URL, so that a bookmark and the QR code of each screen open it too.
+    useLecture.setState({ id: versionId, lecture: version, screen: current })
+    navigateToPath(`/${versionId}`, { addsHistoryEntry: false })
   }
   return (
     <main className={styles.page} tabIndex={-1} data-ready="true" data-lecture={id.split('/')[0]}>
@@ -98,7 +108,7 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
             idea. Each press of → shows the next screen.
           </p>
           <div className={styles.length}>
-            <LectureLengthControl lecture={lecture} onChange={select} />
+            <LectureLengthControl lecture={lecture} onChange={selectLength} />
           </div>
           <OfflineStatus />
           {progress && (

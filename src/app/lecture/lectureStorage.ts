@@ -27,6 +27,8 @@ const positionSchema = v.object({
   presenting: v.boolean(),
   /** One tab can show several single files in turn. Each continues only its own lecture. */
   fileHash: v.optional(v.number()),
+  /** The name of a lecture that comes with the app. It differs from `id` if the ticked stops are those of the core. */
+  includedName: v.optional(v.string()),
   /** The ID of a teacher's own assignment. */
   assignmentId: v.optional(v.string()),
 })
@@ -58,7 +60,9 @@ export function saveLecturePosition(): void {
   if (lecture === undefined || !canUseStorage() || useImageCaptureStatus.getState().isCapturing) return
   if (lecture !== savedLecture) saveLecture(lecture)
   const assignmentId = isOwnAssignment(lecture) ? lecture.id : undefined
-  const position = { id, screen, presenting: mainView.getState().presenting, fileHash: FILE_LECTURE_HASH, assignmentId }
+  const includedName = findIncludedLectureName(lecture)
+  const { presenting } = mainView.getState()
+  const position = { id, screen, presenting, fileHash: FILE_LECTURE_HASH, includedName, assignmentId }
   if (isLectureStored) isLectureStored = store(LECTURE_POSITION_STORAGE_KEY, position)
 }
 
@@ -88,12 +92,14 @@ export async function readStoredLecture(): Promise<
 > {
   if (!canUseStorage()) return undefined
   try {
-    const { screen, fileHash, assignmentId, ...position } = v.parse(
+    const { screen, fileHash, includedName, assignmentId, ...position } = v.parse(
       positionSchema,
       JSON.parse(sessionStorage.getItem(LECTURE_POSITION_STORAGE_KEY) ?? ''),
     )
     if (fileHash !== FILE_LECTURE_HASH) return undefined
-    const lecture = await (assignmentId ? readCurrentAssignment(assignmentId) : loadStoredLecture(position.id))
+    const lecture = await (assignmentId
+      ? readCurrentAssignment(assignmentId)
+      : loadStoredLecture(includedName ?? position.id))
     if (lecture === undefined) return undefined
     return { ...position, lecture, screen: screen && lectureHasScreen(lecture, screen) ? screen : undefined }
   } catch {

@@ -1,5 +1,6 @@
 import * as v from 'valibot'
-import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { keyStepSchema } from '../../engine/scenario/schema.ts'
@@ -12,6 +13,8 @@ import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 import { showInfoNotice } from '../../store/notices.ts'
 import { mainView, type PageRoute } from '../../store/view.ts'
+import { listExtendedStops, withExtendedStopsIncluded } from './lectureCore.ts'
+import { formatCoreId, toWholeLectureId } from './lectureTitles.ts'
 import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
@@ -55,16 +58,27 @@ async function loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[
 
 const builtInLectures = new Map<string, LectureDocument>()
 
-/** Loads a built-in lecture or chapter. Throws an error with a message for the user if that fails. */
+/** Loads a built-in lecture, its core, or a chapter. Throws an error with a message for the user if that fails. */
 export async function loadBuiltInLecture(id: string): Promise<LectureDocument> {
   const known = builtInLectures.get(id)
   if (known !== undefined) return known
-  const read = await parseLectureFileText(await fetchTextFile(`lectures/${encodeURIComponent(id)}.json`), {
+  const wholeId = toWholeLectureId(id)
+  const read = await parseLectureFileText(await fetchTextFile(`lectures/${encodeURIComponent(wholeId)}.json`), {
     isBuiltIn: true,
   })
   if (!read.ok) throw new Error(formatErrorLines(read.errors).join('\n'))
-  builtInLectures.set(id, read.lecture)
-  return read.lecture
+  builtInLectures.set(wholeId, read.lecture)
+  if (listExtendedStops(read.lecture).length > 0)
+    builtInLectures.set(formatCoreId(wholeId), withExtendedStopsIncluded(read.lecture, false))
+  return builtInLectures.get(id) ?? read.lecture
+}
+
+/** Returns the whole version or the core of the loaded built-in lecture `id`, if it has the same screens as `ticked`. */
+export function findBuiltInVersion(id: string, ticked: LectureDocument): LectureDocument | undefined {
+  const wholeId = toWholeLectureId(id)
+  return [wholeId, formatCoreId(wholeId)]
+    .map((name) => builtInLectures.get(name))
+    .find((version) => version && areEqualAsJson(listLectureScreens(version), listLectureScreens(ticked)))
 }
 
 /** Returns the ID of a lecture that `loadBuiltInLecture` has returned, and undefined for any other lecture. */

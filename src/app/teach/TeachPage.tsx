@@ -14,9 +14,10 @@ import { createDialogOpener } from '../dialogs/dialogStore.ts'
 import { PrerenderedSvg } from '../home/PrerenderedSvg.tsx'
 import { type LectureOutline, TOPIC_THUMBNAIL_SIZE } from '../home/thumbnailData.ts'
 import { editBuiltInLecture } from '../lecture/editor/openDraft.ts'
-import { PREPARED_LECTURES } from '../lecture/lectureTitles.ts'
+import { formatCoreId, PREPARED_LECTURES } from '../lecture/lectureTitles.ts'
 import { loadBuiltInLecture } from '../lecture/loadLecture.ts'
 import { presentLecture } from '../lecture/presentLecture.ts'
+import { MINUTES_PER_LECTURE_SCREEN } from '../lecture/speaker/schedule.ts'
 import { OfflineStatus } from '../offline/OfflineStatus.tsx'
 import guide from '../topic/GuidePage.module.css'
 import { GuidePage } from '../topic/GuidePage.tsx'
@@ -100,6 +101,9 @@ function PreparedLectures() {
                 <Play size={13} fill="currentColor" />
                 Present
               </button>
+              <Button onClick={() => presentBuiltInLecture(formatCoreId(lecture.id))}>
+                Present the core, {lecture.coreScreenCount * MINUTES_PER_LECTURE_SCREEN} min
+              </Button>
               <a href={`#/${lecture.id}`}>Overview and slides</a>
               <Button weight="quiet" onClick={() => editBuiltInLecture(lecture.id)}>
                 Edit a copy

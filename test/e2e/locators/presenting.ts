@@ -47,6 +47,7 @@ export const lecture = {
   sectionTitle: (scope: Scope) => scope.locator('main[data-section] h1'),
   screenNumber: (scope: Scope) => scope.locator('[data-screen-number]'),
   wholeVersion: button(/^Whole lecture/),
+  presentCore: button('Present the core, 50 min'),
   coreVersion: button(/^Core/),
   endNote: byText('End of the lecture'),
   masterCrashSentence: 'master crashes',

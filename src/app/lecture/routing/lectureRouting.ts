@@ -4,7 +4,7 @@ import { getLecturePlayer, LECTURE_POSITION_STORAGE_KEY, leaveLecture } from '..
 /** Connects lectures to the URL. Their code is loaded only when a lecture is needed. */
 export const LECTURE_URL_HANDLERS: LectureUrlHandlers = {
   isLecturePath: (path) =>
-    /^\/(?:lecture(?:-[12])?|my-[^/]+|(?:chapter|assignment)-(?:chord|quorums|mesos|mapreduce|hdfs))(?:\/|$)/.test(
+    /^\/(?:lecture(?:-[12](?:-core)?)?|my-[^/]+|(?:chapter|assignment)-(?:chord|quorums|mesos|mapreduce|hdfs))(?:\/|$)/.test(
       path,
     ),
   openPath: (path, opening) =>

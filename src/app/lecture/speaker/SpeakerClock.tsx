@@ -7,6 +7,7 @@ import { handlePasteIntoIntegerField } from '../../../ui/controls/pasteHandlers.
 import styles from './SpeakerView.module.css'
 import {
   computeTimeAheadOfSchedule,
+  DEFAULT_CLASS_MINUTES,
   formatElapsedTime,
   formatTimeAheadOfSchedule,
   formatTimeOfDay,
@@ -14,23 +15,29 @@ import {
   MINUTE_ms,
 } from './schedule.ts'
 
-/** The planned length of the lecture in minutes. It is stored for this window only. */
-const usePlannedDuration = create<{ readonly minutes: number }>()(
+/** The length that the lecturer has typed, and the suggestion that it replaces. It is stored for this window only. */
+const usePlannedDuration = create<{ readonly minutes: number; readonly replacedMinutes: number }>()(
   persist(
-    () => ({ minutes: 90 }),
+    () => ({ minutes: DEFAULT_CLASS_MINUTES, replacedMinutes: DEFAULT_CLASS_MINUTES }),
     createPersistOptions('planned', () => sessionStorage),
   ),
 )
 
 const MAX_PLANNED_MINUTES = 600
 
+interface SpeakerClockProps {
+  readonly progress: LectureProgressInScreens | undefined
+  readonly suggestedMinutes: number
+}
+
 /** Shows the elapsed time, the time of day, and whether the lecture is on schedule. */
-export function SpeakerClock({ progress }: { progress: LectureProgressInScreens | undefined }) {
+export function SpeakerClock({ progress, suggestedMinutes }: SpeakerClockProps) {
   const now = useNow()
   const [start, setStart] = useState({ at_ms: now, done: progress?.done })
   // A lecture may resume in the middle. Screens from an earlier session do not count toward this session's time.
   if (start.done === undefined && progress !== undefined) setStart({ ...start, done: progress.done })
-  const { minutes } = usePlannedDuration()
+  const typed = usePlannedDuration()
+  const minutes = typed.replacedMinutes === suggestedMinutes ? typed.minutes : suggestedMinutes
   const planned_ms = minutes * MINUTE_ms
   const elapsed_ms = now - start.at_ms
   const ahead_ms = progress && computeTimeAheadOfSchedule(elapsed_ms, planned_ms, progress, start.done ?? 0)
@@ -64,6 +71,7 @@ export function SpeakerClock({ progress }: { progress: LectureProgressInScreens 
         <label>
           Planned length
           <input
+            key={suggestedMinutes}
             type="number"
             onPaste={handlePasteIntoIntegerField}
             min={1}
@@ -71,7 +79,7 @@ export function SpeakerClock({ progress }: { progress: LectureProgressInScreens 
             defaultValue={minutes}
             onChange={({ target }) => {
               if (target.validity.valid && target.value !== '')
-                usePlannedDuration.setState({ minutes: target.valueAsNumber })
+                usePlannedDuration.setState({ minutes: target.valueAsNumber, replacedMinutes: suggestedMinutes })
             }}
             onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.blur()}
           />

@@ -27,7 +27,7 @@ import {
 import { SpeakerClock } from './SpeakerClock.tsx'
 import { SpeakerPoll } from './SpeakerPoll.tsx'
 import styles from './SpeakerView.module.css'
-import { computeProgressInScreens, type LectureProgressInScreens } from './schedule.ts'
+import { computeProgressInScreens, type LectureProgressInScreens, suggestPlannedMinutes } from './schedule.ts'
 import { TypedScreenNumber } from './TypedScreenNumber.tsx'
 import { type PresentationConnection, usePresentationConnection } from './usePresentationConnection.ts'
 
@@ -97,7 +97,7 @@ export function SpeakerView() {
           {shown && <KeyStepOutline shown={shown} lecture={lecture} />}
         </div>
         <div className={styles.side}>
-          <SpeakerClock progress={progress} />
+          <SpeakerClock progress={progress} suggestedMinutes={suggestPlannedMinutes(lecture)} />
           {shown && <NextPreview shown={shown} lecture={lecture} name={name} />}
           {shown &&
             (question ? (

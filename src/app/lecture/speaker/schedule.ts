@@ -5,6 +5,7 @@ import {
   listLectureScreens,
 } from '../../../engine/lecture/lecture.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
+import { listExtendedStops } from '../lectureCore.ts'
 import { countScreensBefore } from '../lectureScreens.ts'
 
 export const MINUTE_ms = 60_000
@@ -16,6 +17,13 @@ export const MINUTES_PER_LECTURE_SCREEN = 1
 export function estimateLectureMinutes(sections: readonly LectureSection[]): number {
   return listLectureScreens({ sections }).length * MINUTES_PER_LECTURE_SCREEN
 }
+
+export const DEFAULT_CLASS_MINUTES = 90
+
+/** A lecture with a core states its lengths, so the chosen length is the plan. Anything else fills a class. */
+export const suggestPlannedMinutes = (lecture: LectureDocument | undefined): number =>
+  (lecture && listExtendedStops(lecture).length > 0 && estimateLectureMinutes(lecture.sections)) ||
+  DEFAULT_CLASS_MINUTES
 
 /** The progress through a lecture, counted in screens. */
 export interface LectureProgressInScreens {
