@@ -1,8 +1,8 @@
 import { formatWithSeparators } from '../engine/text/plural.ts'
 import { inflateUpTo } from '../loading/inflateUpTo.ts'
 import { MAX_HAND_IN_BYTES } from '../loading/readHandIn.ts'
+import { isSystemFile, isZipFile, listZipEntries, type ZipEntry } from '../loading/zipEntries.ts'
 import type { HandInFile, RejectedFile } from './grades.ts'
-import { isZipFile, listZipEntries, type ZipEntry } from './zipEntries.ts'
 
 /**
  * The limits of a zip file, including the zip files in it. A student's own (nested) zip file must not use up the
@@ -17,10 +17,6 @@ export const ZIP_LIMITS = {
 
 /** The number of bytes that show whether a file can be a hand-in. */
 const HEAD_BYTES = 512
-
-/** Whether an operating system has added the file to a folder or zip file. */
-const isSystemFile = (path: string): boolean =>
-  /(?:^|[\\/])(?:__MACOSX[\\/]|\._[^\\/]*$|(?:\.DS_Store|Thumbs\.db|desktop\.ini)$)/.test(path)
 
 /** Word and OpenDocument files are zip files with one of these entries. */
 const OFFICE_ENTRIES = ['[Content_Types].xml', 'mimetype']

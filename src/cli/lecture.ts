@@ -4,21 +4,39 @@ import {
   type LectureDocument,
   listLectureScreens,
 } from '../engine/lecture/lecture.ts'
-import { LECTURE_LIMITS } from '../engine/lecture/lectureSchema.ts'
+import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
 import { loadLectureFromText, loadStopScenario } from '../library/loadLecture.ts'
 import { printScenarioWarnings } from '../library/loadScenario.ts'
+import { isZipFileName } from '../loading/fileNames.ts'
+import {
+  findMissingPdfs,
+  MAX_LECTURE_JSON_BYTES,
+  MAX_LECTURE_ZIP_BYTES,
+  unpackLectureZip,
+} from '../loading/lectureBundle.ts'
 import { checkLectureClaims } from '../page-models/checkLecture.ts'
-import { readInputText } from './input.ts'
+import { readInputBytes, readInputText } from './input.ts'
 import { writeJsonLine } from './output.ts'
 
-/** A character takes at most 4 bytes in any encoding that the reader accepts. */
-const MAX_FILE_BYTES = 4 * LECTURE_LIMITS.characters
+export const readLectureFile = (file: string): Promise<string> => readInputText(file, MAX_LECTURE_JSON_BYTES)
 
-export const readLectureFile = (file: string): Promise<string> => readInputText(file, MAX_FILE_BYTES)
+async function loadLectureZip(file: string): ReturnType<typeof loadLectureFromText> {
+  const zip = await readInputBytes(file, MAX_LECTURE_ZIP_BYTES)
+  try {
+    const { text, pdfs } = unpackLectureZip(zip)
+    const read = await loadLectureFromText(text)
+    throwIfInputIsInvalid(findMissingPdfs(read.lecture, pdfs))
+    return read
+  } catch (error) {
+    throw error instanceof RangeError ? new InputError([{ path: file, text: error.message }]) : error
+  }
+}
 
 /** `lecture FILE`: verifies the headline (`claim`) of every key step. Returns exit status 1 if a check fails. */
 export async function runLectureCommand(file: string): Promise<number> {
-  const { lecture, warnings } = await loadLectureFromText(await readLectureFile(file))
+  const { lecture, warnings } = isZipFileName({ name: file })
+    ? await loadLectureZip(file)
+    : await loadLectureFromText(await readLectureFile(file))
   printScenarioWarnings(warnings)
   const failures = await checkLectureClaims(lecture, loadStopScenario)
   const { title } = lecture

@@ -1,12 +1,8 @@
 import { type ReactElement, useState } from 'react'
-import {
-  type LectureDocument,
-  lectureToJsonValue,
-  listLectureScreens,
-  serializeLecture,
-} from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
+import { chooseLectureFileFormat, packLecture } from '../lecture/lectureFiles.ts'
 import { withoutSpeakerNotes } from '../lecture/speakerNotes.ts'
 import { createSingleFile } from '../standalone/downloadSingleFile.ts'
 import { LectureHtmlBuilder } from '../standalone/lectureHtml.ts'
@@ -51,19 +47,14 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
       return [builder.build(title, exported)]
     },
   }
-  const file: ExportFormat = {
-    label: 'Lecture file',
-    extension: 'json',
-    type: 'application/json',
-    make: async () => [serializeLecture(lecture)],
-  }
+  const file = chooseLectureFileFormat(lecture)
   const appFile: ExportFormat = {
     label: 'App file',
     nameSuffix: 'app',
     extension: 'html',
     type: 'text/html',
     make: async () => [
-      await createSingleFile({ title, lecture: lectureToJsonValue(hasNotes ? lecture : withoutSpeakerNotes(lecture)) }),
+      await createSingleFile({ title, ...(await packLecture(hasNotes ? lecture : withoutSpeakerNotes(lecture))) }),
     ],
   }
   const app: ExportChoice = {
@@ -86,6 +77,10 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     },
     // An assignment has answers, so only “Hand out…” puts it into the app.
     ...(lecture.assignment ? [] : [app]),
-    { name: 'Editable lecture', hint: 'Opens in Clusterscope, and always includes the speaker notes', formats: [file] },
+    {
+      name: 'Editable lecture',
+      hint: `Opens in Clusterscope, and always includes the speaker notes${file.extension === 'zip' ? ' and the whole PDF' : ''}`,
+      formats: [file],
+    },
   ]
 }

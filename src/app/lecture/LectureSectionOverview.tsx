@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
-import type { LectureSection, LectureStop } from '../../engine/lecture/lecture.ts'
+import { hasTitleScreen, type LectureSection, type LectureStop } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import styles from './LecturePage.module.css'
@@ -41,7 +41,7 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
         )}
         <small>
           {formatCount(screenCount, 'screen')}
-          {screenCount > 0 && ', including the title'}
+          {screenCount > 0 && hasTitleScreen(section) && ', including the title'}
         </small>
       </div>
       <div>

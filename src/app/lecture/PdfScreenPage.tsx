@@ -3,7 +3,7 @@ import type { LectureDocument, LectureStop, PdfPageReference } from '../../engin
 import { useIsStudying } from '../../store/presentedStop.ts'
 import { PdfPageView } from '../pdf/PdfPageView.tsx'
 import { usePdfPageText } from '../pdf/usePdfPageText.ts'
-import { LectureNavigationBar } from './LectureNavigationBar.tsx'
+import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 import styles from './PdfScreenPage.module.css'
 
 interface Props {
@@ -43,7 +43,7 @@ export function PdfScreenPage({ lecture, stop }: Props): ReactElement {
         {lines?.map((line, i) => line !== stop.title && <p key={i}>{line}</p>)}
         {lines?.length === 0 && <p>This page has no text.</p>}
       </div>
-      {!isStudying && <LectureNavigationBar />}
+      {!isStudying && <PresenterFooter aria-label="Lecture navigation" data-keeps-focus />}
     </main>
   )
 }

@@ -1,8 +1,10 @@
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.ts'
 import { fnv1aHash } from '../../engine/text/fnv1aHash.ts'
+import { decodePdfs } from '../../loading/lectureBundle.ts'
 import type { LinkOpeningError } from '../routing/linkTarget.ts'
 import { FILE_LECTURE_NAME, readContent } from '../standalone/singleFileHtml.ts'
+import { readLectureBundle } from './lectureFiles.ts'
 import { findBuiltInLectureId, parseLectureFileText } from './loadLecture.ts'
 
 const text = import.meta.env.IS_SINGLE_FILE ? readContent('lecture') : undefined
@@ -16,7 +18,11 @@ let loading: Promise<LectureDocument | LinkOpeningError> | undefined
 async function readLectureOfFile(): Promise<LectureDocument | LinkOpeningError> {
   if (text === undefined)
     return { title: 'This link needs the HTML file of its lecture', lines: ['Open the file from your teacher.'] }
-  const read = await parseLectureFileText(text)
+  // A copy of the app in an iframe has no PDFs of its own, and finds them in the browser's storage.
+  const pdfs = readContent('pdfs')
+  const read = await (pdfs
+    ? readLectureBundle({ text, pdfs: decodePdfs(JSON.parse(pdfs)) })
+    : parseLectureFileText(text))
   if (!read.ok) return { title: 'Could not open the lecture in this file', lines: formatErrorLines(read.errors) }
   lectureOfFile = read.lecture
   return lectureOfFile

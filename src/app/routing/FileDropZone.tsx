@@ -5,7 +5,7 @@ import styles from './FileDropZone.module.css'
 import { openFirstFile, registerFilePickerElement } from './scenarioFiles.ts'
 
 /**
- * Opens files with scenarios, lectures, protocols, plain text, or histories of reads and writes. The user can drop a
+ * Opens files with scenarios, lectures, slides, protocols, plain text, or histories of reads and writes. The user can drop a
  * file anywhere on the page, or choose it in the file picker (see `openFilePicker`). Render this component once per
  * page.
  */
@@ -16,7 +16,7 @@ export function FileDropZone() {
       <input
         ref={registerFilePickerElement}
         type="file"
-        accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log,.js,.mjs,.py,.ipynb,.gz,.csv,.tsv,.html"
+        accept=".json,application/json,.txt,text/plain,.jsonl,.ndjson,.edn,.log,.js,.mjs,.py,.ipynb,.gz,.csv,.tsv,.html,.pdf,.zip"
         multiple
         hidden
         aria-label="Scenario file"
@@ -32,8 +32,8 @@ export function FileDropZone() {
           <div className={styles.frame}>
             <FileJson size={32} />
             <p>
-              Drop a scenario or lecture file, a protocol (.js), a Python job, a history to check, or a text file for
-              word count
+              Drop slides (PDF), a scenario or lecture file, a protocol (.js), a Python job, a history to check, or a
+              text file for word count
             </p>
           </div>
         </div>

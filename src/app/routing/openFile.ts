@@ -2,9 +2,12 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import { MAX_SCENARIO_CHARACTERS, type ScenarioParseResult, serializeScenario } from '../../engine/scenario/parse.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
+import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { LabPageEntry } from '../../labs/lab.ts'
 import { LABS } from '../../labs/registry.ts'
 import { findFileKind } from '../../loading/fileKind.ts'
+import { isPdfFile, isPresentationFile, isZipFileName } from '../../loading/fileNames.ts'
+import { decodePdfs, type LectureBundle } from '../../loading/lectureBundle.ts'
 import type { PreparedScenario } from '../../loading/prepareScenario.ts'
 import { readScenario, readScenarioDocument } from '../../loading/readScenario.ts'
 import { loadProtocol } from '../../narration/registry.ts'
@@ -28,6 +31,8 @@ import { openScenario, showScenarioWarnings } from './openScenario.ts'
  * have their own limit.
  */
 const MAX_FILE_BYTES = 64_000_000
+/** An HTML file holds the app, and a lecture's PDFs in Base64. */
+const MAX_HTML_BYTES = 160_000_000
 
 /** Opens `file` and tells the user that the `others` were ignored. Only a Python job consists of several files. */
 export async function openFile(file: File, others: readonly File[], isCurrent: () => boolean): Promise<void> {
@@ -44,13 +49,29 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     if (loaded === undefined) return showError(['Check your connection, then try again.'])
     return isCurrent() ? loaded.openPythonJob([file, ...others]) : undefined
   }
+  const files = [file, ...others]
+  const isSlideFile = (one: File) => isPdfFile(one) || isPresentationFile(one)
+  // Safari unpacks a downloaded zip file, so a lecture may come as its JSON file and its PDFs.
+  const lectureFile = isZipFileName(file)
+    ? file
+    : files.some(isPdfFile) && files.find(({ name }) => /\.json$/i.test(name))
+  if (lectureFile)
+    return openLecture(lectureFile, ({ readLectureFiles }) => readLectureFiles(lectureFile, files), isCurrent)
+  if (files.every(isSlideFile)) {
+    const loaded = await import('../lecture/editor/importPdf.ts').catch(() => undefined)
+    if (loaded === undefined) return showError(['Check your connection, then try again.'])
+    return isCurrent() ? loaded.importPdfs(files) : undefined
+  }
+  if (isSlideFile(file)) return showError(['Drop slides without other kinds of files.'])
   const isHtml = /\.html?$/i.test(file.name)
   // The code below reports a file that cannot be read.
-  const content = isHtml ? readHtmlFile(await readTextFile(file, MAX_FILE_BYTES).catch(() => '')) : undefined
+  const content = isHtml ? readHtmlFile(await readTextFile(file, MAX_HTML_BYTES).catch(() => '')) : undefined
   if (content !== undefined) {
     if ('refusal' in content) return showError([content.refusal])
     if ('path' in content) return isCurrent() ? navigateToPath(content.path) : undefined
-    return openFile(new File([content.json], file.name, { type: 'application/json' }), others, isCurrent)
+    const { json: text, pdfs } = content
+    if (pdfs) return openLecture(file, async () => ({ text, pdfs: decodePdfs(JSON.parse(pdfs)) }), isCurrent)
+    return openFile(new File([text], file.name, { type: 'application/json' }), others, isCurrent)
   }
   let text: string
   let parsed: ScenarioParseResult | PageRoute
@@ -61,7 +82,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   } catch (error) {
     return showError([
       (error as Error).message,
-      'Choose a scenario file (such as join.json), a lecture file, a text file, or a history of reads and writes.',
+      'Choose a scenario file (such as join.json), a lecture file, slides as a PDF, a text file, or a history of reads and writes.',
     ])
   }
   const kind = findFileKind(file, text)
@@ -79,10 +100,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
       const errors = await (await import('../assignments/student/openHandIn.ts')).openHandIn(text, isCurrent)
       return errors.length > 0 && isCurrent() ? showError(errors) : undefined
     }
-    if (kind === 'lecture') {
-      const errors = await (await import('../lecture/routing/lectureRoute.ts')).openLectureFile(text, isCurrent)
-      return errors.length > 0 && isCurrent() ? showError(errors) : undefined
-    }
+    if (kind === 'lecture') return await openLecture(file, async () => ({ text, pdfs: new Map() }), isCurrent)
     const route = kind === 'history' ? await findPage((page) => page.urlStateForHistory?.(file.name, text)) : undefined
     parsed = route ?? (await (kind === 'text' ? createScenarioFromText(file.name, text) : readScenario(text)))
   } catch (error) {
@@ -110,6 +128,23 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   if (others.length === 0) return
   const skipped = namesOfItems(others).join(', ')
   showInfoNotice(`Opened ${file.name}`, [`You can open only one file at a time. These files were ignored: ${skipped}.`])
+}
+
+async function openLecture(
+  { name }: File,
+  read: (readers: typeof import('../lecture/lectureFiles.ts')) => Promise<LectureBundle>,
+  isCurrent: () => boolean,
+): Promise<void> {
+  const loaded = await Promise.all([
+    import('../lecture/lectureFiles.ts'),
+    import('../lecture/routing/lectureRoute.ts'),
+  ]).catch(() => undefined)
+  const errors = loaded
+    ? await read(loaded[0])
+        .then((bundle) => loaded[1].openLectureFile(bundle, isCurrent))
+        .catch((error) => [thrownErrorMessage(error)])
+    : ['Check your connection, then try again.']
+  if (errors.length > 0 && isCurrent()) showErrorNotice(`Could not open ${name}`, errors, NOTICE_UNTIL_PAGE_CHANGES)
 }
 
 /**

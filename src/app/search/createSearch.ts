@@ -1,11 +1,9 @@
-import { entries, indexJson, wordCounts } from 'virtual:search-index'
-import MiniSearch from 'minisearch'
+import { entries, wordCounts } from 'virtual:search-index'
 import { descendingBy, distinctItems, findById, indexItemsBy } from '../../engine/text/collections.ts'
 import { COURSE_TOPICS, type CourseTopic } from '../../labs/catalog.ts'
 import { CORE_TOPICS } from '../../labs/topics.ts'
 import type { AppCommand } from '../commands/appCommand.ts'
 import { COMMAND_GROUP_LABELS } from '../commands/commandGroups.ts'
-import { SEARCH_INDEX_OPTIONS } from './indexOptions.ts'
 import {
   createQueryReader,
   type QueryWord,
@@ -14,6 +12,7 @@ import {
   weighMatchedWords,
 } from './rankDocuments.ts'
 import type { SearchDocument, SearchEntry, SearchKind, SearchPassage, SearchTarget } from './searchEntry.ts'
+import { index } from './searchIndex.ts'
 import { addToVocabulary, createVocabulary } from './spelling.ts'
 
 const MAX_RESULTS = 8
@@ -50,7 +49,6 @@ export interface SearchContext {
   hasSeenQuestion(lecture: string, question: string): boolean
 }
 
-const index = MiniSearch.loadJSON<SearchDocument>(indexJson, SEARCH_INDEX_OPTIONS)
 const vocabulary = createVocabulary(wordCounts)
 let indexedCommands: readonly SearchDocument[] = []
 

@@ -3,29 +3,38 @@ import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
+import type { PackedLecture } from '../lecture/lectureFiles.ts'
 import { formatFileName } from '../routing/downloadScenario.ts'
 import { toScriptSafeJson } from './scriptSafeJson.ts'
 import { loadSingleFileHtml, withContent, withoutPart } from './singleFileHtml.ts'
 
-interface SingleFileContent {
+/** Everybody who gets the file can read all of its lecture. */
+interface SingleFileContent extends Partial<PackedLecture> {
   readonly title: string
-  /** The JSON value of a lecture file. Everybody who gets the file can read all of it. */
-  readonly lecture?: unknown
   /** The URL path at which the file opens. By default, it opens at the lecture's overview. */
   readonly startPath?: string | undefined
 }
 
 /** Returns the whole app as one HTML file that opens on the content. */
-export async function createSingleFile({ title, lecture, startPath }: SingleFileContent): Promise<string> {
+export async function createSingleFile({ title, lecture, pdfs, startPath }: SingleFileContent): Promise<string> {
   if (lecture !== undefined && toScriptSafeJson(lecture).length > LECTURE_LIMITS.characters)
     throw new Error(`the lecture has more than ${formatWithSeparators(LECTURE_LIMITS.characters)} characters.`)
   const app = await loadSingleFileHtml()
   const html = lecture === undefined ? app : withContent(withoutPart(app, 'assignments'), 'lecture', title, lecture)
-  return startPath === undefined ? html : withContent(html, 'start-path', title, startPath)
+  const started = startPath === undefined ? html : withContent(html, 'start-path', title, startPath)
+  return pdfs === undefined ? started : withContent(started, 'pdfs', title, pdfs)
 }
 
-/** Downloads the single file. The confirmation uses `description` to say what the file opens. */
-export async function downloadSingleFile(content: SingleFileContent, description: string): Promise<void> {
+/**
+ * Downloads the single file. The confirmation uses `description` to say what the file opens.
+ *
+ * @param loadLecture packs the content's lecture, which can take a while, under this function's progress notice.
+ */
+export async function downloadSingleFile(
+  content: SingleFileContent,
+  description: string,
+  loadLecture?: () => Promise<PackedLecture>,
+): Promise<void> {
   const name = formatFileName(content.title, 'html')
   let isCanceled = false
   const cancel = () => {
@@ -33,7 +42,7 @@ export async function downloadSingleFile(content: SingleFileContent, description
   }
   const progressId = showInfoNotice(`Preparing ${name}…`, [], { action: { label: 'Cancel', run: cancel } })
   try {
-    const html = await createSingleFile(content)
+    const html = await createSingleFile({ ...content, ...(await loadLecture?.()) })
     if (isCanceled) return
     downloadFile(name, 'text/html', html)
     showInfoNotice(`Exported ${name}`, [`It opens ${description}.`, 'It works offline, but cannot run Python.'])

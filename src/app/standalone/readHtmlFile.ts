@@ -1,8 +1,10 @@
 import { fieldsOf } from '../../engine/text/fields.ts'
 
 type HtmlFileContent =
-  /** The text of a lecture file or a scenario file, which is not validated yet. */
-  { readonly json: string } | { readonly path: string } | { readonly refusal: string }
+  /** The text of a lecture file or a scenario file, and the JSON with a lecture's PDFs. Neither is validated yet. */
+  | { readonly json: string; readonly pdfs?: string | undefined }
+  | { readonly path: string }
+  | { readonly refusal: string }
 
 /** The two attributes can be in either order. */
 const findJson = (html: string, id: string): string | undefined =>
@@ -13,7 +15,7 @@ const findJson = (html: string, id: string): string | undefined =>
 /** Reads the content of an HTML file from Clusterscope, without running it. Returns undefined for any other page. */
 export function readHtmlFile(html: string): HtmlFileContent | undefined {
   const [lecture, run, start, slides] = ['lecture', 'run', 'start-path', 'screens'].map((id) => findJson(html, id))
-  if (lecture !== undefined) return { json: lecture }
+  if (lecture !== undefined) return { json: lecture, pdfs: findJson(html, 'pdfs') }
   if (slides !== undefined)
     return { refusal: 'This file is an offline presentation, which has only pictures. Open it in your browser.' }
   if (run === undefined && start === undefined) {

@@ -25,7 +25,7 @@ interface SingleFileParts {
 }
 
 /** A file opens on the content that it holds. The kind is the id of the element that holds the content. */
-type ContentKind = 'run' | 'lecture' | 'start-path'
+type ContentKind = 'run' | 'lecture' | 'pdfs' | 'start-path'
 
 export const formatSingleFileHtml = ({
   policy,

@@ -9,7 +9,7 @@ import { readCurrentAssignment } from '../assignments/teacher/currentAssignments
 import { HandOutDialog } from '../assignments/teacher/HandOutActions.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
 import { DraftsDialog } from '../lecture/editor/components/DraftsDialog.tsx'
-import { chooseLectureFile } from '../lecture/editor/draftCommands.ts'
+import { chooseLectureFile, choosePdfToImport } from '../lecture/editor/draftCommands.ts'
 import { formatTitleOrUntitled, listLectureDrafts, useLectureDraftsRevision } from '../lecture/editor/draftList.ts'
 import { confirmTextsFit } from '../lecture/editor/editorActions.ts'
 import { editEmptyLecture, reopenDraftInEditor } from '../lecture/editor/openDraft.ts'
@@ -34,13 +34,17 @@ export function OwnLectures() {
         <Button weight="quiet" onClick={chooseLectureFile}>
           Open a lecture file…
         </Button>
+        <Button onClick={choosePdfToImport}>Import PDF slides…</Button>
         <Button onClick={editEmptyLecture}>
           <Plus size={16} />
           New lecture
         </Button>
       </div>
       {drafts.length === 0 && (
-        <small>The lectures and assignments that you create or edit in this browser appear here.</small>
+        <small>
+          The lectures and assignments that you create or edit in this browser appear here. To put live runs between
+          your own slides, drop their PDF on this page.
+        </small>
       )}
       <ul className={styles.drafts}>
         {drafts.map((draft) => (

@@ -1,3 +1,4 @@
+import { isPdfFile, isPresentationFile } from '../../../loading/fileNames.ts'
 import { showLoadErrorNotice } from '../../../store/notices.ts'
 import { formatTitleOrUntitled, listLectureDrafts } from './draftList.ts'
 
@@ -15,8 +16,27 @@ export function chooseLocalFile(accept: string, onChoose: (file: File) => unknow
   input.click()
 }
 
+/** The other formats are accepted so that the user gets advice, and not a file that cannot be chosen. */
+const SLIDE_FILE_TYPES = '.pdf,application/pdf,.pptx,.ppt,.key,.odp'
+
+function withPdfImporter(action: (importer: typeof import('./importPdf.ts')) => unknown): void {
+  import('./importPdf.ts').then(action).catch(reportLoadError)
+}
+
+const importSlides = (file: File): void => withPdfImporter(({ importPdfs }) => importPdfs([file]))
+
+export const choosePdfToImport = (): void => chooseLocalFile(SLIDE_FILE_TYPES, importSlides)
+
+export function chooseReplacementOfPdf(replaced: string): void {
+  chooseLocalFile(SLIDE_FILE_TYPES, (file) => withPdfImporter(({ replacePdf }) => replacePdf(replaced, file)))
+}
+
 export function chooseLectureFile(): void {
-  chooseLocalFile('.json,application/json', (file) => withDraftOpener(({ editLectureFile }) => editLectureFile(file)))
+  chooseLocalFile(`.json,application/json,.zip,${SLIDE_FILE_TYPES}`, (file) =>
+    isPdfFile(file) || isPresentationFile(file)
+      ? importSlides(file)
+      : withDraftOpener(({ editLectureFile }) => editLectureFile(file)),
+  )
 }
 
 /** The commands that open the editor, for the palette. */
@@ -29,6 +49,7 @@ export function listLectureEditorCommands(): { readonly id: string; readonly lab
       label: `Continue editing “${formatTitleOrUntitled(draft)}”`,
       run: () => withDraftOpener(({ reopenDraftInEditor }) => reopenDraftInEditor(draft.id)),
     })),
+    { id: 'import-pdf', label: 'Import PDF slides…', run: choosePdfToImport },
     { id: 'open-lecture', label: 'Open lecture file…', run: chooseLectureFile },
   ]
 }

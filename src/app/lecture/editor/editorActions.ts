@@ -1,9 +1,4 @@
-import {
-  type LectureDocument,
-  type LectureStop,
-  listLectureScreens,
-  serializeLecture,
-} from '../../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureStop, listLectureScreens } from '../../../engine/lecture/lecture.ts'
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, type Notice, showErrorNotice } from '../../../store/notices.ts'
@@ -14,6 +9,7 @@ import { openLectureExport } from '../../export/openLectureExport.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { openScenario } from '../../routing/openScenario.ts'
+import { chooseLectureFileFormat } from '../lectureFiles.ts'
 import { findKeyStepOfScreen } from '../lectureScreens.ts'
 import { useLecture } from '../lectureStore.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
@@ -63,10 +59,13 @@ export function moveDraftItemUpOrDown(id: DraftItemId, direction: -1 | 1): void 
 }
 
 /** Adds a stop after the selected stop, and selects it. */
-export function addStopAfterSelection(added: LectureStopWithOptionalId): void {
+export function addStopAfterSelection(
+  added: LectureStopWithOptionalId,
+  selected = useLectureEditor.getState().selected,
+): void {
   const stop = createDraftLectureStop(added)
   const options = { select: stop.id, announcement: `Added the stop “${stop.title}”.` }
-  editDraft((draft) => addStopToDraft(draft, stop, useLectureEditor.getState().selected), options)
+  editDraft((draft) => addStopToDraft(draft, stop, selected), options)
 }
 
 function describeRemovedItem(draft: LectureDraft, id: DraftItemId): string {
@@ -150,6 +149,10 @@ export function withLectureOfDraft(draft: LectureDraft, action: (lecture: Lectur
 
 export function saveDraftAsFile(draft: LectureDraft): void {
   if (!confirmTextsFit(draftToLecture(draft))) return
-  const name = formatFileName(formatTitleOrUntitled(draft))
-  downloadFile(name, 'application/json', serializeLecture(draftToLecture(draft)))
+  const { extension, type, make } = chooseLectureFileFormat(draftToLecture(draft))
+  const name = formatFileName(formatTitleOrUntitled(draft), extension)
+  make().then(
+    (parts) => downloadFile(name, type, ...parts),
+    (error) => showErrorNotice(`Could not save ${name}`, [thrownErrorMessage(error)]),
+  )
 }

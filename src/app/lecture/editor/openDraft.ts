@@ -1,21 +1,20 @@
 import { withNewHiddenInputs } from '../../../assignments/hiddenInputs.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { LectureWithOptionalIds } from '../../../engine/lecture/lectureIds.ts'
-import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { findTopicOfChapter } from '../../../labs/topics.ts'
 import type { DraftListEntry } from '../../../loading/stored/readDraftList.ts'
-import { readTextFile } from '../../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
 import { haveSameContent } from '../../assignments/teacher/assignmentVersions.ts'
 import { BUILT_IN_ASSIGNMENTS } from '../../assignments/teacher/builtInAssignments.ts'
 import { adoptAssignment, findDraftOfAssignment } from '../../assignments/teacher/currentAssignments.tsx'
 import { unlockAssignments } from '../../assignments/teacher/unlockAssignments.tsx'
 import { navigateToPath } from '../../routing/openPath.ts'
+import { readLectureBundle, readLectureFiles } from '../lectureFiles.ts'
 import { PREPARED_LECTURES } from '../lectureTitles.ts'
-import { findBuiltInLectureId, loadBuiltInLecture, parseLectureFileText, showLectureWarnings } from '../loadLecture.ts'
+import { findBuiltInLectureId, loadBuiltInLecture, showLectureWarnings } from '../loadLecture.ts'
 import { formatTitleOrUntitled, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
 import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
@@ -28,9 +27,6 @@ import {
   type LectureDraft,
 } from './model/lectureDraft.ts'
 import { readLectureOfDraft, unlockDraft } from './readDraft.ts'
-
-/** The size limit of a lecture is in characters, and one character takes up to 3 bytes in UTF-8. */
-const MAX_FILE_BYTES = 3 * LECTURE_LIMITS.characters
 
 /** Loads a stored draft into the editor. Returns false if the draft cannot be read. */
 async function loadStoredDraft(id: string): Promise<boolean> {
@@ -156,7 +152,7 @@ export async function editLectureFile(file: File): Promise<void> {
   const refuse = (lines: readonly string[]) =>
     showErrorNotice(`Could not open ${file.name}`, lines, NOTICE_UNTIL_PAGE_CHANGES)
   try {
-    const read = await parseLectureFileText(await readTextFile(file, MAX_FILE_BYTES))
+    const read = await readLectureBundle(await readLectureFiles(file))
     if (!read.ok) return void refuse(formatErrorLines(read.errors))
     editLecture(read.lecture)
     showLectureWarnings(read.warnings, (page) => page?.kind === 'editor')

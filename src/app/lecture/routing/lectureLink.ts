@@ -1,5 +1,7 @@
-import { isStudentCopy, type LectureDocument, lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
-import { showErrorNotice } from '../../../store/notices.ts'
+import { isStudentCopy, type LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { listPdfFiles } from '../../../engine/lecture/lecturePdfs.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { showErrorNotice, showInfoNotice, useNotices } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import type { PageRoute } from '../../../store/view.ts'
 import { copyStudentLink, downloadAssignmentAsHtml, prepareHandOut } from '../../assignments/teacher/handOut.ts'
@@ -9,13 +11,14 @@ import { copyToClipboardAndNotify, HAS_NOTES_INSIDE_FILE, offerDownload } from '
 import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
 import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
 import { formatTitleOrUntitled } from '../editor/draftList.ts'
+import { packLecture } from '../lectureFiles.ts'
 import { findIncludedLectureName } from '../lectureOfFile.ts'
 import { withoutSpeakerNotes } from '../speakerNotes.ts'
 import { formatScreenSuffix } from './screenPaths.ts'
-import { findShareableLectureId } from './shareableLectureId.ts'
+import { createLectureIdWithPdfs, findShareableLectureId } from './shareableLectureId.ts'
 
 const describeCopyWithoutNotes = (lecture: LectureDocument): string =>
-  `a copy of “${formatTitleOrUntitled(lecture)}” without the speaker notes`
+  `a copy of “${formatTitleOrUntitled(lecture)}” without the speaker notes${listPdfFiles(lecture).length > 0 ? ' and the skipped pages' : ''}`
 
 /** Copies the students' link to a lecture. If no link is suitable, offers a file instead. */
 export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
@@ -24,6 +27,17 @@ export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
     return
   }
   const id = findShareableLectureId(lecture)
+  if (id !== undefined || listPdfFiles(lecture).length === 0) return copyLinkWithId(lecture, id, suffix)
+  const progressId = showInfoNotice('Preparing the link…', [], { isPersistent: true })
+  void createLectureIdWithPdfs(lecture)
+    .then(
+      (packedId) => copyLinkWithId(lecture, packedId, suffix),
+      (error) => showErrorNotice('Could not create the link', [thrownErrorMessage(error)]),
+    )
+    .finally(() => useNotices.getState().dismiss(progressId))
+}
+
+function copyLinkWithId(lecture: LectureDocument, id: string | undefined, suffix: string): void {
   const download = () => void downloadLectureAsHtml(lecture, suffix)
   if (id === undefined || `/${id}${suffix}`.length > MAX_LINK_LENGTH) {
     const lines = ['Give your students a file instead.']
@@ -46,8 +60,7 @@ export async function downloadLectureAsHtml(lecture: LectureDocument, suffix = '
     return downloadAssignmentAsHtml(lecture, await prepareHandOut(lecture))
   const content = {
     title: formatTitleOrUntitled(lecture),
-    lecture: lectureToJsonValue(withoutSpeakerNotes(lecture)),
     startPath: suffix ? `/${FILE_LECTURE_NAME}${suffix}` : undefined,
   }
-  await downloadSingleFile(content, describeCopyWithoutNotes(lecture))
+  await downloadSingleFile(content, describeCopyWithoutNotes(lecture), () => packLecture(withoutSpeakerNotes(lecture)))
 }

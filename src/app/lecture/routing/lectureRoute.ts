@@ -1,5 +1,6 @@
 import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../../engine/lecture/lecture.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
+import type { LectureBundle } from '../../../loading/lectureBundle.ts'
 import { readLectureScreenPath } from '../../../loading/readLectureScreenPath.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../../store/notices.ts'
 import { switchSteppingMode } from '../../../store/player/player.ts'
@@ -14,8 +15,9 @@ import type { LinkOpeningError } from '../../routing/linkTarget.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import type { LecturePathOpening } from '../../routing/UrlPathOpener.ts'
 import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
+import { readLectureBundle } from '../lectureFiles.ts'
 import { isInLecture, USER_LECTURE_ID, useLecture } from '../lectureStore.ts'
-import { parseLectureFileText, showLectureWarnings, showNoticeOnPage } from '../loadLecture.ts'
+import { showLectureWarnings, showNoticeOnPage } from '../loadLecture.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { hasSpeakerNotes } from '../speakerNotes.ts'
 import { findUnseenQuestionScreen } from '../study/protectAnswers.ts'
@@ -127,8 +129,8 @@ export function openLectureOverview(id: string, lecture: LectureDocument): void 
 }
 
 /** Opens the overview of a lecture file. Returns the validation errors, or an empty list if the file is valid. */
-export async function openLectureFile(text: string, isCurrent: () => boolean): Promise<readonly string[]> {
-  const read = await parseLectureFileText(text)
+export async function openLectureFile(bundle: LectureBundle, isCurrent: () => boolean): Promise<readonly string[]> {
+  const read = await readLectureBundle(bundle)
   if (!read.ok) return formatErrorLines(read.errors)
   if (!isCurrent()) return []
   if (isOwnAssignment(read.lecture) && !(await adoptAssignment(read.lecture))) return []

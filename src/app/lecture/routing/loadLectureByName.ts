@@ -2,14 +2,17 @@ import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
+import { decodePdfs } from '../../../loading/lectureBundle.ts'
 import { decompressFromUrl } from '../../../store/url/urlCompression.ts'
 import { adoptAssignment } from '../../assignments/teacher/currentAssignments.tsx'
 import { isOwnAssignment } from '../../assignments/teacher/isOwnAssignment.ts'
 import type { LinkOpeningError } from '../../routing/linkTarget.ts'
 import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
+import { readLectureBundle } from '../lectureFiles.ts'
 import { loadLectureOfFile } from '../lectureOfFile.ts'
 import { USER_LECTURE_ID } from '../lectureStore.ts'
-import { loadBuiltInLecture, parseLectureFileText } from '../loadLecture.ts'
+import { loadBuiltInLecture } from '../loadLecture.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
 
 const LINK_PROBLEMS = {
@@ -48,7 +51,8 @@ export async function loadLectureByName(name: string): Promise<LectureDocument |
 }
 
 async function readLinkedLecture(value: unknown): Promise<LectureDocument | LinkOpeningError> {
-  const read = await parseLectureFileText(JSON.stringify(value))
+  const { pdfs, ...file } = fieldsOf(value)
+  const read = await readLectureBundle({ text: JSON.stringify(pdfs ? file : value), pdfs: decodePdfs(pdfs) })
   if (!read.ok) return refuseLink(...formatErrorLines(read.errors))
   if (!isOwnAssignment(read.lecture)) return read.lecture
   return (await adoptAssignment(read.lecture)) ?? { title: 'The assignment was not opened', lines: [], canRetry: true }

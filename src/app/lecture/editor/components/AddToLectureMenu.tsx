@@ -6,6 +6,7 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { addAssignmentSections } from '../../../assignments/teacher/assignmentDraft.ts'
 import { ChooseItemsDialog } from '../../../assignments/teacher/ChooseItemsDialog.tsx'
 import { AppMenu, AppMenuItem, AppMenuSeparator } from '../../../shell/AppMenu.tsx'
+import { choosePdfToImport } from '../draftCommands.ts'
 import { addStopAfterSelection } from '../editorActions.ts'
 import { editDraft } from '../editorStore.ts'
 import { NEW_LECTURE_SECTION } from '../model/addStop.ts'
@@ -79,6 +80,7 @@ export function AddToLectureMenu({
         <AppMenuItem onSelect={addStop(NEW_QUESTION_STOP)}>Question with choices</AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_PRACTICE_STOP)}>Practice problem</AppMenuItem>
         {!isAssignment && <AppMenuItem onSelect={() => setQuery('Live system:')}>Live system…</AppMenuItem>}
+        {!isAssignment && <AppMenuItem onSelect={choosePdfToImport}>Pages of a PDF…</AppMenuItem>}
         <AppMenuSeparator />
         <AppMenuItem hint="A group of stops with a title screen" onSelect={addSection}>
           Section

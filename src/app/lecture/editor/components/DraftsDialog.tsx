@@ -3,7 +3,7 @@ import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { Dialog } from '../../../dialogs/Dialog.tsx'
 import { PREPARED_LECTURES } from '../../lectureTitles.ts'
-import { chooseLectureFile } from '../draftCommands.ts'
+import { chooseLectureFile, choosePdfToImport } from '../draftCommands.ts'
 import { formatTitleOrUntitled, listLectureDrafts, useLectureDraftsRevision } from '../draftList.ts'
 import { deleteStoredDraft } from '../draftStorage.ts'
 import { closeDraftIfOpen } from '../editorStore.ts'
@@ -26,6 +26,7 @@ export function NewLectureDraftButtons({ onStart }: { onStart?(): void }) {
   return (
     <div className={styles.buttons}>
       {onStart && button('New lecture', editEmptyLecture)}
+      {!onStart && button('Import PDF slides…', choosePdfToImport)}
       {PREPARED_LECTURES.map(({ id, title }) => button(`Copy ${title}`, () => editBuiltInLecture(id)))}
       {button('Open lecture file…', chooseLectureFile)}
     </div>

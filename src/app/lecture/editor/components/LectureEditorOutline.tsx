@@ -158,7 +158,8 @@ interface StopRowProps {
   readonly problems: AssignmentProblems
 }
 
-function describeStop({ optional, beats }: DraftLectureStop, items: StopRowProps['items']): string {
+function describeStop({ optional, beats, pdf }: DraftLectureStop, items: StopRowProps['items']): string {
+  if (pdf) return `Page ${pdf.page}${optional ? ' · Skipped' : ''}`
   if (optional) return 'Not included'
   const screens = formatCount(beats.length, 'screen')
   if (items === undefined) return `${screens} · ${beats.length * MINUTES_PER_LECTURE_SCREEN} min`

@@ -1,6 +1,6 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
-import { hasFigure } from '../../../../engine/lecture/lecture.ts'
+import { hasFigure, hasTitleScreen } from '../../../../engine/lecture/lecture.ts'
 import { EXERCISE_PAGES } from '../../../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -22,6 +22,8 @@ import { LectureEditorOutline } from './LectureEditorOutline.tsx'
 import styles from './LectureEditorPage.module.css'
 import { LectureEditorToolbar } from './LectureEditorToolbar.tsx'
 import { LectureSectionForm } from './LectureSectionForm.tsx'
+import { PdfPageForm } from './PdfPageForm.tsx'
+import { SuggestedLessons } from './SuggestedLessons.tsx'
 
 /** The page at `#/editor`: the outline, a preview of the selected screen, and a form for that screen. */
 export function LectureEditorPage() {
@@ -87,18 +89,24 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
         </div>
         {location && !isEmpty ? (
           <div className={styles.preview}>
-            <LectureScreenPreview lecture={lecture} screen={location.screen} />
+            <LectureScreenPreview
+              lecture={lecture}
+              screen={
+                stop || hasTitleScreen(location.section) ? location.screen : { ...location.screen, stop: 0, keyStep: 0 }
+              }
+            />
           </div>
         ) : (
           <div className={styles.empty}>
             <p>
               This lecture has no stops yet. A stop is a run, a page, a text or a question that you show to the class.
             </p>
-            <p>Choose “Add”, or start from an existing lecture:</p>
+            <p>Choose “Add”, drop your slides here as a PDF, or start from an existing lecture:</p>
             <NewLectureDraftButtons />
           </div>
         )}
-        {section && stop && keyStep && (
+        {stop?.kind === 'pdf' && <SuggestedLessons key={`${stop.id} ${stop.pdf.file}`} id={stop.id} pdf={stop.pdf} />}
+        {section && stop && keyStep && stop.kind !== 'pdf' && (
           <KeyStepListOfLectureStop section={section} stop={stop} current={keyStep} analysis={analysisState.analysis} />
         )}
         {!draft.assignment && (
@@ -114,7 +122,9 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
       </section>
       <section className={styles.form} aria-label="Selected screen">
         <div className={styles.fields}>
-          {section && stop && keyStep ? (
+          {stop?.kind === 'pdf' && keyStep ? (
+            <PdfPageForm key={stop.id} stop={stop} keyStep={keyStep} />
+          ) : section && stop && keyStep ? (
             <KeyStepForm
               section={section}
               stop={stop}

@@ -17,6 +17,10 @@ const IN_ZIP64 = 0xffffffff
 export const isZipFile = ([p, k, third, fourth]: Uint8Array): boolean =>
   p === 0x50 && k === 0x4b && ((third === 3 && fourth === 4) || (third === 5 && fourth === 6))
 
+/** Whether an operating system has added the file to a folder or zip file. */
+export const isSystemFile = (path: string): boolean =>
+  /(?:^|[\\/])(?:__MACOSX[\\/]|\._[^\\/]*$|(?:\.DS_Store|Thumbs\.db|desktop\.ini)$)/.test(path)
+
 /**
  * Reads the central directory of a zip file, and throws if it is damaged. fflate's own readers do not fit: one trusts
  * the declared sizes, and the other mistakes the entries of a nested zip file for those of the outer file.
