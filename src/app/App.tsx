@@ -3,6 +3,7 @@ import { findById } from '../engine/text/collections.ts'
 import { COURSE_TOPICS } from '../labs/catalog.ts'
 import { findLabById, LABS } from '../labs/registry.ts'
 import { isAppCopyIframe, isEmbedded, isLecturePreviewIframe, speakerViewWindowId } from '../store/embedded.ts'
+import { showLoadErrorNotice } from '../store/notices.ts'
 import { useCurrentLectureStopStore } from '../store/presentedStop.ts'
 import { useSession } from '../store/session/session.ts'
 import { useIsPresenting, useView } from '../store/view.ts'
@@ -66,6 +67,17 @@ const LectureBar = lazyComponent(async () => (await import('./lecture/LectureNav
 const ActivityPanel = lazyComponent(async () => (await import('./lecture/activity/ActivityPanel.tsx')).ActivityPanel)
 const StudyFooter = lazyComponent(async () => (await import('./lecture/study/StudyFooter.tsx')).StudyFooter)
 const LayerPage = lazyComponent(async () => (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage)
+
+const InkLayer = lazyComponent<object>(() =>
+  import('./ink/InkLayer.tsx').then(
+    (loaded) => loaded.InkLayer,
+    // The presentation must go on without the pen.
+    () => {
+      showLoadErrorNotice('the drawing tools')
+      return () => null
+    },
+  ),
+)
 
 const SingleFileBars =
   import.meta.env.IS_SINGLE_FILE &&
@@ -181,6 +193,7 @@ function AppShell() {
         {dialog === 'export-problems' && <ProblemExportDialog />}
       </Suspense>
       <BackToLectureButton />
+      <Suspense>{presenting && !isLecturePreviewIframe && <InkLayer />}</Suspense>
       <BlankScreen />
     </div>
   )

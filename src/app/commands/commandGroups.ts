@@ -8,6 +8,7 @@ export const COMMAND_GROUP_LABELS = {
   scenarios: 'Scenarios',
   share: 'Share',
   view: 'View',
+  ink: 'Drawing',
   layers: 'Layers of the figure',
 } as const
 

@@ -13,6 +13,7 @@ import { entryToRedo, entryToUndo } from '../../store/session/undoHistory.ts'
 import { mainView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
+import { inkCommands } from '../ink/inkCommands.ts'
 import {
   openSpeakerViewBesidePresentation,
   presenterSettings,
@@ -75,6 +76,8 @@ function canPresent(): boolean {
 /** The commands that have keyboard shortcuts. The help dialog lists them in this order. */
 export const commandsWithShortcuts: readonly AppCommand[] = [
   ...stepCommands,
+  // While the pen is on, Undo removes a stroke instead of an action.
+  ...inkCommands,
   ...defineCommands('actions', {
     undo: { title: 'Undo', keys: ['Mod+z'], repeats: true, run: undoLastAction, enabled: canUndo },
     redo: { title: 'Redo', keys: ['Mod+Shift+z', 'Mod+y'], repeats: true, run: redoLastAction, enabled: canRedo },

@@ -13,7 +13,11 @@ import { Dialog } from './Dialog.tsx'
 import { FigureLegend } from './FigureLegend.tsx'
 import styles from './HelpDialog.module.css'
 
-const GROUP_TITLES: Partial<Record<CommandGroup, string>> = { steps: 'Stepping through a run', view: 'View' }
+const GROUP_TITLES: Partial<Record<CommandGroup, string>> = {
+  steps: 'Stepping through a run',
+  view: 'View',
+  ink: 'Drawing in presenter mode',
+}
 
 /** Shows the keyboard shortcuts, the legend, and help on gestures and files. */
 export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {

@@ -1,9 +1,10 @@
-import { ChevronLeft, ChevronRight, NotebookText, Search, X } from 'lucide-react'
+import { ChevronLeft, ChevronRight, NotebookText, PenLine, Search, X } from 'lucide-react'
 import type { ComponentProps, ReactNode } from 'react'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import { stepCommands } from '../commands/stepCommands.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
+import { closeInkTools, selectInkTool, useInkTools } from '../ink/inkTools.ts'
 import { useFooterControls } from './footerControlsStore.ts'
 import styles from './PresenterFooter.module.css'
 import { openSpeakerViewBesidePresentation } from './presenterMode.ts'
@@ -36,6 +37,7 @@ export function PresenterFooter({
   const presenting = useIsPresenting()
   const { current, typed } = useScreenNumber()
   const { controls } = useFooterControls()
+  const isDrawing = useInkTools(({ tool }) => tool !== undefined)
   return (
     <section
       className={isCompact ? styles.compact : styles.footer}
@@ -86,6 +88,19 @@ export function PresenterFooter({
         <ChevronRight />
       </button>
       {presenting && <WhatIfButton />}
+      {presenting && (
+        <button
+          type="button"
+          className={`${styles.button} ${styles.draw}`}
+          aria-label="Draw"
+          title="Draw (I)"
+          aria-pressed={isDrawing}
+          data-draw-button
+          onClick={() => (isDrawing ? closeInkTools() : selectInkTool('pen'))}
+        >
+          <PenLine />
+        </button>
+      )}
       {presenting && (
         <button
           type="button"

@@ -3,6 +3,7 @@ import { mainSession } from '../../store/session/session.ts'
 import { mainView, showPageInMainView } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { flushUrlState } from '../../ui/page/useUrlState.ts'
+import { closeInkTools } from '../ink/inkTools.ts'
 import { isInLecture, returnToLectureScreen, useLecture } from '../lecture/lectureStore.ts'
 
 /** Shows the screen from before the lecturer's first change. Undefined until the lecturer changes something. */
@@ -11,6 +12,8 @@ let stopWatching: (() => void) | undefined
 
 /** Opens the "What if…" list, or a page's settings. They close when the presentation goes on without them. */
 export function openPresenterSettings(): void {
+  // The pen would take the clicks that are meant for the settings.
+  closeInkTools()
   pausePlayback()
   const lectureScreen = isInLecture() ? useLecture.getState().screen : undefined
   const returnToLecture = () => {

@@ -53,6 +53,14 @@ export const lecture = {
   masterCrashSentence: 'master crashes',
 }
 
+export const ink = {
+  draw: button('Draw'),
+  undo: button('Undo'),
+  clearAll: button('Clear all screens'),
+  strokes: (scope: Scope) => scope.locator('[data-ink] path'),
+  board: (scope: Scope) => scope.locator('[data-board]'),
+}
+
 export const speakerView = {
   notes: byRole('region', 'Notes'),
   next: byRole('region', 'Next'),

@@ -1,5 +1,6 @@
 import { switchSteppingMode } from '../../../store/player/player.ts'
 import { mainView } from '../../../store/view.ts'
+import { useInkTools } from '../../ink/inkTools.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { useQuestionStates } from '../activity/questionState.ts'
 import { leaveLecture, useLecture } from '../lectureStore.ts'
@@ -36,6 +37,7 @@ export function mirrorPresentation(windowId: string, isAhead: boolean): () => vo
     switchSteppingMode(shown.pace)
     mainView.setState(look)
     useQuestionStates.setState(shown.questions ?? {}, true)
+    useInkTools.setState({ isBoardOpen: !isAhead && shown.isBoardOpen === true })
     if (!hasMoved) return
     // Do not add a history entry, because this iframe shares its browser history with the speaker view.
     if (link !== undefined) navigateToPath(toMirroredPath(link, position !== undefined), { addsHistoryEntry: false })

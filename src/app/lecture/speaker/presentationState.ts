@@ -28,6 +28,8 @@ export interface PresentationState {
   readonly isQrFullScreen: boolean
   /** Whether the audience sees a black screen. */
   readonly isBlank: boolean
+  /** Whether the blank board covers the screen. */
+  readonly isBoardOpen?: boolean
   readonly pace: SteppingMode
   readonly cursor: number
   /** The key steps of the run or of the lecture's stop. For a stop, `cursor` is an index into this list. */

@@ -20,6 +20,7 @@ import { combineCleanups } from '../../../ui/dom/listenToWindow.ts'
 import { commandsWithShortcuts } from '../../commands/keyCommands.ts'
 import { useDialogs } from '../../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../../export/useImageCaptureStatus.ts'
+import { useInkTools } from '../../ink/inkTools.ts'
 import { presentWithoutFullScreen, setScreenBlank, useBlankScreen } from '../../presenter/presenterMode.ts'
 import { getCurrentLink, toAbsoluteLink } from '../../routing/currentLink.ts'
 import { goToPollPhase } from '../activity/goToPollPhase.ts'
@@ -82,6 +83,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
     useDialogs,
     useImageCaptureStatus,
     useBlankScreen,
+    useInkTools,
     useQuestionStates,
   ]
   return { onRequest, stop: combineCleanups(...stores.map((store) => store.subscribe(publish))) }
@@ -135,6 +137,7 @@ function getPresentationState(): PresentationState {
     ahead: ahead && toAbsoluteLink(ahead),
     isQrFullScreen: useDialogs.getState().open === 'qr',
     isBlank: useBlankScreen.getState().isBlank,
+    isBoardOpen: useInkTools.getState().isBoardOpen,
     pace: usePlayer.getState().steppingMode,
     cursor: run?.cursor ?? 0,
     keySteps: run ? keyStepsOfRun(run) : [],
