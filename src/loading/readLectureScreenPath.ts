@@ -10,11 +10,13 @@ export interface LectureScreenPath {
   /** The ID of a section or stop. Undefined if the path names no screen. */
   readonly target?: string | undefined
   readonly keyStep: number
+  /** Only for a screen that continues the text of its key step. */
+  readonly part?: number
   readonly changedView?: string | undefined
 }
 
 const SUFFIX_WITH_ID = new RegExp(
-  String.raw`^/(?:study|screen)/([a-z][a-z0-9-]*)(?:/([1-9]\d*))?(?:${CHANGED_VIEW_SEPARATOR}(/.*))?$`,
+  String.raw`^/(?:study|screen)/([a-z][a-z0-9-]*)(?:/([1-9]\d*)(?:-([1-9]\d*))?)?(?:${CHANGED_VIEW_SEPARATOR}(/.*))?$`,
 )
 
 /**
@@ -27,6 +29,7 @@ export function readLectureScreenPath(path: string, name: string, lecture: Lectu
   const isStudying = /^\/study(?:\/|$)/.test(suffix)
   if (/^(?:\/study)?\/?$/.test(suffix)) return { isStudying, keyStep: 0 }
   // Any other suffix counts as an ID that no stop has, so that the page reports it.
-  const [, target = suffix, screenNumber = '1', changedView] = SUFFIX_WITH_ID.exec(suffix) ?? []
-  return { isStudying, target, keyStep: Number(screenNumber) - 1, changedView }
+  const [, target = suffix, screenNumber = '1', partNumber, changedView] = SUFFIX_WITH_ID.exec(suffix) ?? []
+  const part = partNumber === undefined ? undefined : { part: Number(partNumber) - 1 }
+  return { isStudying, target, keyStep: Number(screenNumber) - 1, ...part, changedView }
 }

@@ -1,10 +1,11 @@
 import type { LectureDocument, LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
 import type { LectureTask, QuestionChoice, TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
+import type { TextLayout } from '../../engine/lecture/screenTextLayout.ts'
 import { withChallengeDefaults, withTaskSettings } from '../../engine/lecture/task.ts'
 import { valueAtResultPath } from '../../engine/run/resultSnapshot.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { findQuestionOfScreen } from '../lecture/activity/questionState.ts'
-import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
+import { findKeyStepOfScreen, findPartOfScreen } from '../lecture/lectureScreens.ts'
 import { findLectureStopOfScreen } from '../lecture/lectureStore.ts'
 import { loadScenarioOfLectureStop } from '../lecture/loadScenarioOfLectureStop.ts'
 
@@ -12,6 +13,7 @@ import { loadScenarioOfLectureStop } from '../lecture/loadScenarioOfLectureStop.
 export interface SlideContent extends Omit<TextScreenBody, 'image'> {
   /** `src` is a `data:` URL of a PNG or JPEG image in full color. */
   readonly image?: (ElementSize & NonNullable<TextScreenBody['image']>) | undefined
+  readonly layout?: TextLayout
   readonly choices?: readonly QuestionChoice[] | undefined
   /** `shown` marks the correct choices. `next` asks for one more slide that does so. */
   readonly answer?: 'shown' | 'next' | undefined
@@ -25,8 +27,14 @@ export async function readSlideContent(
   screen: LectureScreen,
 ): Promise<SlideContent | undefined> {
   const keyStep = findKeyStepOfScreen(lecture, screen)
-  const body = keyStep?.body
-  const content = body && { ...body, image: body.image && { ...body.image, ...(await convertImage(body.image.src)) } }
+  const part = findPartOfScreen(lecture, screen)
+  const body = part?.body
+  const content = body && {
+    ...body,
+    layout: part.layout,
+    image: body.image && { ...body.image, ...(await convertImage(body.image.src)) },
+  }
+  if (!part?.hasActivity) return content
   switch (keyStep?.kind) {
     case undefined:
     case 'plain':
@@ -37,7 +45,10 @@ export async function readSlideContent(
       const question = findQuestionOfScreen(lecture, screen)
       if (question === undefined) return content
       const answer = question.isAnswerScreen ? 'shown' : question.hasAnswerScreen ? undefined : 'next'
-      return { ...content, choices: question.choices, answer }
+      const choices = question.choices.map((choice) =>
+        part.hasExplanations ? choice : { ...choice, explanation: undefined },
+      )
+      return { ...content, choices, answer }
     }
     case 'task':
       return { ...content, ...(await readTask(keyStep.task, body, findLectureStopOfScreen(lecture, screen)?.scenario)) }

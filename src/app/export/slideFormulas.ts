@@ -89,17 +89,24 @@ function toRuns(paragraph: readonly TypesetRun[], changes?: PptxGenJS.TextPropsO
 
 /** Imitates the layout of a PowerPoint paragraph. */
 function createParagraphElement(runs: readonly TypesetRun[]): HTMLElement {
-  const { bullet, paraSpaceAfter = 0, fontSize = 1, fontFace = 'Arial', color } = runs[0]?.options ?? {}
+  const {
+    bullet,
+    indentLevel = 0,
+    paraSpaceAfter = 0,
+    fontSize = 1,
+    fontFace = 'Arial',
+    color,
+  } = runs[0]?.options ?? {}
   const paragraph = createStyledElement(
     {
       fontFamily: `"${fontFace}", ${fontFace === 'Georgia' ? 'serif' : 'sans-serif'}`,
       color: `#${color}`,
-      padding: `0 0 ${paraSpaceAfter / fontSize}em ${bullet ? BULLET_INDENT : 0}px`,
+      padding: `0 0 ${paraSpaceAfter / fontSize}em ${bullet ? BULLET_INDENT * (1 + indentLevel) : 0}px`,
       minHeight: '1.25em',
     },
     runs.map(({ parts, options }) => createStyledElement({ fontWeight: options.bold ? 'bold' : 'normal' }, parts)),
   )
   const hanging = { display: 'inline-block', width: `${BULLET_INDENT}px`, marginLeft: `${-BULLET_INDENT}px` }
-  if (bullet) paragraph.prepend(createStyledElement(hanging, ['•']))
+  if (bullet) paragraph.prepend(createStyledElement(hanging, [indentLevel > 0 ? '–' : '•']))
   return paragraph
 }

@@ -1,9 +1,10 @@
 import { sum } from 'd3-array'
 import type PptxGenJS from 'pptxgenjs'
+import { formatChoiceLetter } from '../../engine/lecture/lectureKeyStep.ts'
+import { isNestedItem } from '../../engine/lecture/nestedList.ts'
 import { splitBoldPhrases } from '../../narration/story/formulaMarkup.ts'
 import { wrapText } from '../../scene/graphics/fitText.ts'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
-import { formatChoiceLetter } from '../lecture/activity/questionState.ts'
 import type { SlideContent } from './slideContent.ts'
 import { EXPORT_COLORS, type PageRectangle } from './slideLayout.ts'
 
@@ -14,11 +15,12 @@ interface Paragraph {
   readonly isCode?: boolean
 }
 
-const FONT_SIZES = [24, 22, 20, 18, 16, 14, 12, 10, 8]
+const FONT_SIZES = [24, 22, 20, 18, 16, 14, 13, 12, 11, 10, 9, 8, 7, 6]
 const LINE_HEIGHT = 1.2
-const PARAGRAPH_GAP = 0.5
+const PARAGRAPH_GAP = 0.4
 export const BULLET_INDENT = 22
 export const CODE_FONT = 'Courier New'
+const NESTED_ITEM_STYLE = { bullet: { indent: BULLET_INDENT, characterCode: '2013' }, indentLevel: 1 } as const
 
 function listParagraphs(
   { paragraph, list = [], code, choices = [], answer }: SlideContent,
@@ -28,15 +30,15 @@ function listParagraphs(
   return [
     ...(paragraph?.split('\n').map((line) => ({ parts: [line] })) ?? []),
     ...list.map((item) => ({
-      parts: splitBoldPhrases(item, hasFormulas),
-      style: { bullet: { indent: BULLET_INDENT } },
+      parts: splitBoldPhrases(item.trimStart(), hasFormulas),
+      style: isNestedItem(item) ? NESTED_ITEM_STYLE : { bullet: { indent: BULLET_INDENT } },
     })),
     ...(code?.split('\n').map((line) => ({ parts: [line], style: { fontFace: CODE_FONT }, isCode: true })) ?? []),
     ...choices.flatMap(({ text, correct, explanation }, i): Paragraph[] => {
       const letter = `${formatChoiceLetter(i)}. `
       if (answer !== 'shown') return [{ parts: ['', letter, text] }]
       return correct
-        ? [{ parts: ['', `${letter}${text} ✓`] }, { parts: [explanation ?? ''] }]
+        ? [{ parts: ['', `${letter}${text} ✓`] }, ...(explanation ? [{ parts: [explanation] }] : [])]
         : [{ parts: [letter + text], style: muted }]
     }),
   ]
@@ -53,7 +55,8 @@ export function formatSlideText(
   const heightAt = (size: number) =>
     sum(paragraphs, (paragraph) => {
       const font = paragraph.isCode ? 'code' : 'ui'
-      const lines = wrapText(paragraph.parts.join(''), box.width - BULLET_INDENT, size, Infinity, font)
+      const indent = paragraph.style?.bullet ? BULLET_INDENT * (1 + (paragraph.style.indentLevel ?? 0)) : 0
+      const lines = wrapText(paragraph.parts.join(''), box.width - indent, size, Infinity, font)
       return size * (lines.length * LINE_HEIGHT + gapOf(paragraph))
     })
   const fontSize = FONT_SIZES.find((size) => heightAt(size) <= box.height) ?? Math.min(...FONT_SIZES)

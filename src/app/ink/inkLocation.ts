@@ -29,7 +29,7 @@ export function nameLectureScreen(lecture: LectureDocument, screen: LectureScree
   if (stop === undefined) return lecture.sections[screen.section]?.id ?? ''
   const names = stop.beats.slice(0, (screen.keyStep ?? 0) + 1).map(nameKeyStep)
   const occurrence = names.filter((name) => name === names.at(-1)).length
-  return [stop.id, names.at(-1), occurrence].join('/')
+  return [stop.id, names.at(-1), occurrence, ...(screen.part ? [screen.part] : [])].join('/')
 }
 
 // A cache, because the location is computed at every change of the player.

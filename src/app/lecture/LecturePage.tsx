@@ -26,7 +26,7 @@ import { editLecture } from './editor/openDraft.ts'
 import { LectureLengthControl } from './LectureLengthControl.tsx'
 import styles from './LecturePage.module.css'
 import { LectureSectionOverview } from './LectureSectionOverview.tsx'
-import { countScreensBefore, findAdjacentScreen, withLectureStopIncluded } from './lectureScreens.ts'
+import { countScreensBefore, findScreenOutsideKeyStep, withLectureStopIncluded } from './lectureScreens.ts'
 import { useLecture } from './lectureStore.ts'
 import { findBuiltInLectureId, findBuiltInVersion } from './loadLecture.ts'
 import { openLectureAt, presentLecture } from './presentLecture.ts'
@@ -66,7 +66,7 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
   const finishedCount = finished.size
   const answers = listStudiedAnswers(stops, progress)
   const mistakes = answers.filter(({ chosen }) => !chosen.correct)
-  const isAtEnd = isChapter && current !== undefined && findAdjacentScreen(lecture, current, 1) === undefined
+  const isAtEnd = isChapter && current !== undefined && findScreenOutsideKeyStep(lecture, current, 1) === undefined
   const suggestion = suggestWhatToStudy(useStudyProgress())
   const study = (screen?: LectureScreen) => {
     addHistoryEntry()

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureScreen, withScreenPart } from '../../engine/lecture/lecture.ts'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { useMeasuredWidth } from '../../ui/hooks/useElementSize.ts'
@@ -50,15 +50,15 @@ function FramedScreen({
 }: Required<LectureScreenPreviewProps> & { isHidden: boolean }) {
   const [box, width] = useMeasuredWidth()
   const frame = useRef<HTMLIFrameElement>(null)
-  const { section, stop, keyStep } = screen
+  const { section, stop, keyStep, part = 0 } = screen
   useEffect(() => {
     const shown = stop === undefined || keyStep === undefined ? { section } : { section, stop, keyStep }
-    const message: LecturePreviewMessage = { kind: 'lecture-preview', lecture, screen: shown }
+    const message: LecturePreviewMessage = { kind: 'lecture-preview', lecture, screen: withScreenPart(shown, part) }
     const send = () => frame.current?.contentWindow?.postMessage(message, TARGET_ORIGIN)
     send()
     // The iframe sends a message when it is ready for its first screen.
     return listenToWindow({ message: ({ source }) => source === frame.current?.contentWindow && send() })
-  }, [lecture, section, stop, keyStep])
+  }, [lecture, section, stop, keyStep, part])
   return (
     <div className={isHidden ? styles.hidden : undefined} ref={box}>
       <AppCopyFrame

@@ -1,12 +1,12 @@
 import type { CSSProperties } from 'react'
 import type { TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
+import { groupNestedItems, isNestedItem } from '../../engine/lecture/nestedList.ts'
 import { splitBoldPhrases } from '../../narration/story/formulaMarkup.ts'
 import { TextWithFormulas, useHasFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import styles from './TextScreenPage.module.css'
 
-/** The paragraph, list, code and image of a screen. */
+/** The paragraph, list, code and image of a screen. The list must be normalized. */
 export function ScreenBody({ body: { paragraph, list, code, image } }: { body: TextScreenBody }) {
-  const hasFormulas = useHasFormulas()
   return (
     <>
       {(paragraph || list) && (
@@ -16,23 +16,7 @@ export function ScreenBody({ body: { paragraph, list, code, image } }: { body: T
               <TextWithFormulas text={paragraph} />
             </p>
           )}
-          {list && (
-            <ul>
-              {list.map((item, i) => (
-                <li key={i}>
-                  {splitBoldPhrases(item, hasFormulas).map((part, j) =>
-                    j % 2 === 1 ? (
-                      <b key={j}>
-                        <TextWithFormulas text={part} />
-                      </b>
-                    ) : (
-                      <TextWithFormulas key={j} text={part} />
-                    ),
-                  )}
-                </li>
-              ))}
-            </ul>
-          )}
+          {list && <NestedList list={list} />}
         </div>
       )}
       {code && (
@@ -45,5 +29,45 @@ export function ScreenBody({ body: { paragraph, list, code, image } }: { body: T
       )}
       {image && <img src={image.src} alt={image.alt} />}
     </>
+  )
+}
+
+function NestedList({ list }: { list: readonly string[] }) {
+  return (
+    <ul>
+      {groupNestedItems(list).map((group, i) => {
+        const nested = group.filter(isNestedItem)
+        return (
+          <li key={i}>
+            {nested.length < group.length && <ItemText item={group[0] ?? ''} />}
+            {nested.length > 0 && (
+              <ul>
+                {nested.map((item, j) => (
+                  <li key={j}>
+                    {/* An export draws neither list markers nor generated text. */}
+                    <span className={styles.bullet} aria-hidden="true">
+                      –
+                    </span>
+                    <ItemText item={item.trimStart()} />
+                  </li>
+                ))}
+              </ul>
+            )}
+          </li>
+        )
+      })}
+    </ul>
+  )
+}
+
+function ItemText({ item }: { item: string }) {
+  return splitBoldPhrases(item, useHasFormulas()).map((part, i) =>
+    i % 2 === 1 ? (
+      <b key={i}>
+        <TextWithFormulas text={part} />
+      </b>
+    ) : (
+      <TextWithFormulas key={i} text={part} />
+    ),
   )
 }

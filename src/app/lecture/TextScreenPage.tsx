@@ -6,12 +6,14 @@ import { QuestionPanel } from './activity/QuestionPanel.tsx'
 import { findQuestionOfScreen } from './activity/questionState.ts'
 import { LectureNavigationBar } from './LectureNavigationBar.tsx'
 import { findKeyStepOfScreen, formatLectureBreadcrumb } from './lectureScreens.ts'
-import { ScreenBody } from './ScreenBody.tsx'
+import { ScreenContent } from './ScreenContent.tsx'
 import styles from './TextScreenPage.module.css'
+import { useShownPart } from './useShownPart.ts'
 
 /** A screen of a lecture that has no figure: a headline with a list, code, an image or the choices of a question. */
 export function TextScreenPage({ lecture, screen }: { lecture: LectureDocument; screen: LectureScreen }) {
-  const { claim = '', body } = findKeyStepOfScreen(lecture, screen) ?? {}
+  const claim = findKeyStepOfScreen(lecture, screen)?.claim ?? ''
+  const part = useShownPart(lecture, screen)
   const question = findQuestionOfScreen(lecture, screen)
   const isStudying = useIsStudying()
   return (
@@ -19,17 +21,15 @@ export function TextScreenPage({ lecture, screen }: { lecture: LectureDocument; 
       <div className={styles.sheet}>
         <h1 data-topic-line>{formatLectureBreadcrumb(lecture, screen)}</h1>
         <div className={styles.headline}>
-          <Narration sentence={parseKeyStepHeadline(claim, [])} toneOf={() => 'plain'} />
+          <Narration sentence={parseKeyStepHeadline(claim, [])} toneOf={() => 'plain'} keepsLongWords />
         </div>
-        {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text */}
-        <div className={styles.content} role="group" aria-label="Content" tabIndex={0}>
-          {body && <ScreenBody body={body} />}
-          {question && (
+        <ScreenContent part={part}>
+          {question && part?.hasActivity && (
             <div className={styles.question}>
-              <QuestionPanel question={question} />
+              <QuestionPanel question={question} hasExplanations={part.hasExplanations} />
             </div>
           )}
-        </div>
+        </ScreenContent>
       </div>
       {!isStudying && <LectureNavigationBar />}
     </main>

@@ -22,7 +22,10 @@ const index = v.pipe(v.number(), v.integer(), v.minValue(0))
 const positionSchema = v.object({
   id: v.string(),
   screen: v.optional(
-    v.union([v.strictObject({ section: index, stop: index, keyStep: index }), v.strictObject({ section: index })]),
+    v.union([
+      v.strictObject({ section: index, stop: index, keyStep: index, part: v.exactOptional(index) }),
+      v.strictObject({ section: index }),
+    ]),
   ),
   presenting: v.boolean(),
   /** One tab can show several single files in turn. Each continues only its own lecture. */

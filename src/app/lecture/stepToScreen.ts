@@ -1,4 +1,4 @@
-import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureScreen, withScreenPart } from '../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice, useNotices } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
@@ -10,7 +10,13 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { findQuestionOfScreen, stepThroughPoll } from './activity/questionState.ts'
-import { findAdjacentScreen, findKeyStepOfScreen, findScreenOutsideCurrentStop } from './lectureScreens.ts'
+import {
+  findAdjacentScreen,
+  findKeyStepOfScreen,
+  findPartOfScreen,
+  findScreenOutsideCurrentStop,
+  findScreenOutsideKeyStep,
+} from './lectureScreens.ts'
 import { isRunFollowingLectureKeySteps, LECTURE_END_TITLE, useLecture } from './lectureStore.ts'
 import { findStepOfKeyStep, showScreenOfOpenLecture } from './showScreenOfOpenLecture.ts'
 import { openOverviewOfStudiedLecture } from './study/leaveStudy.ts'
@@ -29,10 +35,11 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
   // After a what-if, a lecturer returns to the same screen. A student who clicks Next expects the next screen.
   const leavesRun = task !== undefined || (isChanged && isStudying && direction > 0)
   if (direction === 0 || (isChanged && !leavesRun)) return void showScreenOfOpenLecture(screen)
-  const question = mainView.getState().presenting ? findQuestionOfScreen(lecture, screen) : undefined
+  const hasPoll = mainView.getState().presenting && findPartOfScreen(lecture, screen)?.hasActivity
+  const question = hasPoll ? findQuestionOfScreen(lecture, screen) : undefined
   if (question && stepThroughPoll(question, direction)) return
   if (direction > 0 && useRevealWarning.getState().screen !== screen && warnBeforeRevealingAnswer()) return
-  let target = findTarget(lecture, screen, leavesRun ? undefined : run, direction)
+  let target = findTarget(lecture, screen, leavesRun ? undefined : run, direction, isStudying)
   // Self-study mode names the sections in its footer, so it skips their title screens.
   if (isStudying && target !== undefined && target.stop === undefined)
     target = findAdjacentScreen(lecture, target, direction)
@@ -42,7 +49,12 @@ export function stepToAdjacentScreen(direction: -1 | 0 | 1 | 'replay'): void {
       showInfoNotice(LECTURE_END_TITLE, [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
     return
   }
+  if (isStudying) target = withScreenPart(target, 0)
   const leavesStop = target.section !== screen.section || target.stop !== screen.stop
+  const changesOnlyPart = !leavesStop && target.keyStep === screen.keyStep && target.part !== screen.part
+  // The figure stays as it is while the text beside it continues.
+  if (changesOnlyPart && !isLoading && mainView.getState().page?.kind !== 'section')
+    return useLecture.setState({ screen: target })
   const hidesAnswer = findKeyStepOfScreen(lecture, target)?.kind === 'answer' && findUnseenQuestionScreen(target)
   if (run === undefined || leavesRun || leavesStop || hidesAnswer) return void showScreenOfOpenLecture(target)
   useNotices.getState().clearStepNotices()
@@ -66,12 +78,15 @@ function findTarget(
   screen: LectureScreen,
   run: LoadedRun | undefined,
   direction: -1 | 1,
+  isStudying: boolean,
 ): LectureScreen | undefined {
-  if (run === undefined) return findAdjacentScreen(lecture, screen, direction)
+  // Self-study mode shows the whole text of a key step, because a student can scroll.
+  const adjacent = (isStudying ? findScreenOutsideKeyStep : findAdjacentScreen)(lecture, screen, direction)
+  if (run === undefined) return adjacent
   // The run is in All messages mode, and it has no more steps in this direction. So leave this stop.
   if (!isRunFollowingLectureKeySteps(run)) return findScreenOutsideCurrentStop(lecture, screen, direction)
   // The lecturer may have stepped away from this screen's key step. If the key step lies in the requested direction,
   // return to it instead of going to another screen.
   const step = findStepOfKeyStep(run, findKeyStepOfScreen(lecture, screen)) ?? run.cursor
-  return (step - run.cursor) * direction > 0 ? screen : findAdjacentScreen(lecture, screen, direction)
+  return (step - run.cursor) * direction > 0 ? screen : adjacent
 }

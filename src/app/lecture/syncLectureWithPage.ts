@@ -1,4 +1,4 @@
-import { isStudentCopy, type StopKind } from '../../engine/lecture/lecture.ts'
+import { isStudentCopy, type StopKind, withScreenPart } from '../../engine/lecture/lecture.ts'
 import { isLectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import {
@@ -83,7 +83,7 @@ function publishScreen(): void {
   const stop = isShown ? findLectureStopOfScreen(lecture, screen) : undefined
   const current = isShown ? findKeyStepOfScreen(lecture, screen) : undefined
   const onSelect = (keyStep: number) =>
-    screen?.stop !== undefined && void showScreenOfOpenLecture({ ...screen, keyStep })
+    screen?.stop !== undefined && void showScreenOfOpenLecture(withScreenPart({ ...screen, keyStep }, 0))
   // A question is about the lecture's own run. In a what-if, the outcome needs its space.
   const run = stop?.scenario === undefined || isLoading ? undefined : getRunOfMainSession()
   const isWhatIf = stop && run && (run.branch > 0 || !runsSameScenarioAsLectureStop(run, stop))
@@ -161,8 +161,10 @@ function followCursor(): void {
   const keyStep = reached && isLectureKeyStep(reached.definition) ? beats.indexOf(reached.definition) : -1
   if (keyStep === -1 || keyStep === screen.keyStep) return
   // A jump, such as with the End key, stops at the first open question that it would skip.
-  const passed = beats.map((_, i) => ({ ...screen, keyStep: i })).slice(screen.keyStep + 1, keyStep + 1)
-  const target = { ...screen, keyStep }
+  const passed = beats
+    .map((_, i) => withScreenPart({ ...screen, keyStep: i }, 0))
+    .slice(screen.keyStep + 1, keyStep + 1)
+  const target = withScreenPart({ ...screen, keyStep }, 0)
   const question = passed.find(wouldNextScreenRevealAnswer) ?? findUnseenQuestionScreen(target)
   if (question === undefined) useLecture.setState({ screen: target })
   else void showScreenOfOpenLecture(question)

@@ -14,7 +14,7 @@ import { optionalField, strictObjectSchema, withDescription } from '../scenario/
 /** The limits of one screen, in characters and list items. An image of 500,000 characters is a file of about 375 kB. */
 export const LECTURE_SCREEN_LIMITS = {
   paragraph: 600,
-  listItems: 8,
+  listItems: 20,
   listItem: 200,
   code: 1_500,
   image: 500_000,
@@ -41,7 +41,7 @@ export const lectureIdSchema = v.pipe(
 const body = strictObjectSchema({
   paragraph: optionalField('A paragraph of plain text.', textSchema(limits.paragraph)),
   list: optionalField(
-    'A list. In an item, `*phrase*` is bold.',
+    'A list. In an item, `*phrase*` is bold. An item that is indented with spaces is nested below the item before it.',
     limitedListSchema(textSchema(limits.listItem), limits.listItems, 'items'),
   ),
   code: optionalField('A program, which is shown but never run.', textSchema(limits.code)),

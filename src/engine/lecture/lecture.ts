@@ -1,6 +1,7 @@
 import { withoutGuessedSubjects } from '../scenario/guessedSubjects.ts'
 import { type Scenario, type ScenarioKeyStep, toScenarioDocument } from '../scenario/scenario.ts'
 import type { LectureKeyStep, ScreenKind } from './lectureKeyStep.ts'
+import { listPartsOfSection } from './screenParts.ts'
 
 export const LECTURE_SCHEMA_VERSION = 'clusterscope-lecture/1'
 
@@ -90,10 +91,17 @@ export interface StopFields<KeyStep = LectureKeyStep> {
   readonly beats: readonly KeyStep[]
 }
 
-/** One projected screen: a section's title, or a key step. The fields are indexes into the lecture's lists. */
+/**
+ * One projected screen: a section's title, or a key step. The fields are indexes into the lecture's lists. A key step
+ * whose text does not fit continues on further screens, whose `part` counts from 1.
+ */
 export type LectureScreen =
-  | { readonly section: number; readonly stop?: undefined; readonly keyStep?: undefined }
-  | { readonly section: number; readonly stop: number; readonly keyStep: number }
+  | { readonly section: number; readonly stop?: undefined; readonly keyStep?: undefined; readonly part?: undefined }
+  | { readonly section: number; readonly stop: number; readonly keyStep: number; readonly part?: number }
+
+/** Returns another part of a screen's key step. The first part has no `part`, so that equal screens have equal JSON. */
+export const withScreenPart = ({ section, stop, keyStep }: LectureScreen, part: number): LectureScreen =>
+  stop === undefined ? { section } : { section, stop, keyStep, ...(part > 0 && { part }) }
 
 /** A section that starts with a PDF page needs no title screen, because the lecturer's slides have their own. */
 export const hasTitleScreen = ({ stops }: Pick<LectureSection, 'stops'>): boolean => stops[0]?.kind !== 'pdf'
@@ -101,8 +109,13 @@ export const hasTitleScreen = ({ stops }: Pick<LectureSection, 'stops'>): boolea
 /** Lists a lecture's screens in order, skipping optional stops. A section with only optional stops is skipped too. */
 export function listLectureScreens({ sections }: Pick<LectureDocument, 'sections'>): LectureScreen[] {
   return sections.flatMap(({ stops }, section) => {
+    const parts = listPartsOfSection(stops)
     const screens = stops.flatMap(({ optional, beats }, stop) =>
-      optional ? [] : beats.map((_, keyStep) => ({ section, stop, keyStep })),
+      optional
+        ? []
+        : beats.flatMap((_, keyStep) =>
+            (parts[stop]?.[keyStep] ?? []).map((_, part) => withScreenPart({ section, stop, keyStep }, part)),
+          ),
     )
     return screens.length > 0 && hasTitleScreen({ stops }) ? [{ section }, ...screens] : screens
   })

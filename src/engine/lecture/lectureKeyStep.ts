@@ -65,6 +65,7 @@ export const toLectureKeyStep = (keyStep: ScenarioKeyStep): LectureKeyStep =>
 
 export interface TextScreenBody {
   readonly paragraph?: string
+  /** An indented item is nested. `normalizeList` reads the indentation. */
   readonly list?: readonly string[]
   readonly code?: string
   /** `src` is a `data:` URL, so that the image needs no request. */
@@ -81,6 +82,8 @@ export interface QuestionChoice {
   /** The students' copy has only hashes of the earlier texts, because the teacher may have withdrawn them on purpose. */
   readonly earlier_hashes?: readonly number[]
 }
+
+export const formatChoiceLetter = (index: number): string => String.fromCodePoint(65 + index)
 
 /** Asks the student to change the run or page. A challenge provides the goals, hints and solution that are omitted. */
 export interface LectureTask {

@@ -10,7 +10,7 @@ export function createFitContentRef(steps: readonly string[]): RefCallback<HTMLE
     const refit = () => {
       for (let count = 0; count <= steps.length; count++) {
         element.dataset.fit = steps.slice(0, count).join(' ')
-        if (element.scrollHeight <= element.clientHeight + 1) return
+        if (element.scrollHeight <= element.clientHeight + 1 && element.scrollWidth <= element.clientWidth + 1) return
       }
     }
     const content = new MutationObserver(refit)

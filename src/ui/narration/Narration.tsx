@@ -18,13 +18,15 @@ interface NarrationProps {
   isLive?: boolean
   /** The style of each node's chip. By default, it shows the node's status in the open run. */
   toneOf?: NodeChipStyleGetter
+  /** Whether long words, such as URLs, are shown in full. The container must then break them. */
+  keepsLongWords?: boolean
 }
 
 /**
  * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
  * region gives screen readers the same text.
  */
-export function Narration({ sentence, spoken = sentence, isLive = true, toneOf }: NarrationProps) {
+export function Narration({ sentence, spoken = sentence, isLive = true, toneOf, keepsLongWords }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
   const paragraph = useSentenceBreaks(sentenceToText(sentence))
   const hasFormulas = useHasFormulas()
@@ -36,6 +38,7 @@ export function Narration({ sentence, spoken = sentence, isLive = true, toneOf }
         sentence={sentence}
         ref={paragraph}
         toneOf={toneOf ?? toneInRun}
+        keepsLongWords={keepsLongWords}
         data-testid="narration"
         aria-hidden="true"
       />
@@ -58,6 +61,7 @@ export function NarrationOrLectureHeadline({ sentence, ...options }: NarrationPr
 export function NarrationWithoutAriaLive({
   sentence,
   toneOf = getPlainNodeChipStyle,
+  keepsLongWords,
   ...attributes
 }: Omit<NarrationProps, 'spoken' | 'isLive'> & { ref?: Ref<HTMLParagraphElement> }) {
   const text = sentenceToText(sentence)
@@ -69,7 +73,11 @@ export function NarrationWithoutAriaLive({
       className={`${styles.narration} ${text.length > MAX_SENTENCE_LENGTH ? styles.long : ''}`}
       {...attributes}
     >
-      <SentenceSegments sentence={hasFormulas ? restoreFormulas(sentence) : sentence} toneOf={toneOf} />
+      <SentenceSegments
+        sentence={hasFormulas ? restoreFormulas(sentence) : sentence}
+        toneOf={toneOf}
+        shorten={keepsLongWords ? (words) => words : truncateLongWords}
+      />
     </p>
   )
 }
@@ -77,7 +85,11 @@ export function NarrationWithoutAriaLive({
 /** A sentence with more characters than this gets a smaller font. This happens only if it contains long names. */
 export const MAX_SENTENCE_LENGTH = 150
 
-function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: NodeChipStyleGetter }) {
+function SentenceSegments({
+  sentence,
+  toneOf,
+  shorten,
+}: { sentence: Sentence } & Pick<PieceProps, 'toneOf' | 'shorten'>) {
   const { SentenceText } = { SentenceText: TextWithGlossaryTerms, ...useContext(TimelineLaneProviderContext) }
   const followsNoun = (i: number): boolean => {
     const before = sentence[i - 1]
@@ -88,7 +100,7 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: No
       <Fragment key={j}>
         {j > 0 && ' '}
         {j > 0 && <br hidden />}
-        {keepValuesWhole(truncateLongWords(part), (words) => (
+        {keepValuesWhole(shorten(part), (words) => (
           <SentenceText text={words} />
         ))}
       </Fragment>
@@ -101,7 +113,7 @@ function SentenceSegments({ sentence, toneOf }: { sentence: Sentence; toneOf: No
     }
     const next = sentence[i + 1]
     const first = isNode(segment) && sentence.findIndex((other) => isNode(other) && other.node === segment.node) === i
-    const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} />
+    const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} shorten={shorten} />
     if (!isNode(segment)) return piece
     return (
       <span key={i} className={styles.unbroken}>
@@ -151,10 +163,13 @@ const MAX_UNBROKEN_LENGTH = 28
  */
 const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}(([-’'/]\p{L}{1,15}){0,3}|(_\p{Ll}{1,15})?\(\d{0,10}\))\p{P}*$/u
 
+/** A sentence in these scripts looks like one long word, but a line can break inside it. */
+const SCRIPT_WITHOUT_SPACES = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]/u
+
 /** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
 const truncateLongWords = (text: string) =>
   text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, (word, start: string) =>
-    ORDINARY_WORD.test(word) ? word : `${start}…`,
+    ORDINARY_WORD.test(word) || SCRIPT_WITHOUT_SPACES.test(word) ? word : `${start}…`,
   )
 
 /** The ends of an interval stay on one line, as in "44 and 58" or "(44, 58]". */
@@ -163,10 +178,11 @@ const FINAL_PAIR_OF_NUMBERS = /(\d+ and \d+|[([]\d+, \d+[)\]])$/
 interface PieceProps {
   segment: Exclude<SentenceSegment, string>
   first: boolean
+  shorten(text: string): string
   toneOf: NodeChipStyleGetter
 }
 
-function Piece({ segment, first, toneOf }: PieceProps) {
+function Piece({ segment, first, toneOf, shorten }: PieceProps) {
   if ('condition' in segment) {
     const [start, end] = segment.condition.split(FINAL_PAIR_OF_NUMBERS)
     return (
@@ -206,7 +222,7 @@ function Piece({ segment, first, toneOf }: PieceProps) {
     )
   return (
     <mark {...mention} dir="auto" className={segment.change.length > MAX_UNBROKEN_LENGTH ? styles.wraps : undefined}>
-      <TextWithFormulas text={segment.change} renderText={(words) => keepValuesWhole(truncateLongWords(words))} />
+      <TextWithFormulas text={segment.change} renderText={(words) => keepValuesWhole(shorten(words))} />
     </mark>
   )
 }

@@ -1,24 +1,22 @@
 import { useEffect, useRef } from 'react'
 import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
-import { createFitContentRef } from '../../../ui/dom/fitContent.ts'
 import { findKeyStepOfScreen } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
-import { ScreenBody } from '../ScreenBody.tsx'
-import text from '../TextScreenPage.module.css'
+import { ScreenContent } from '../ScreenContent.tsx'
+import { useShownPart } from '../useShownPart.ts'
 import styles from './ActivityPanel.module.css'
 import { LectureTaskPanel } from './LectureTaskPanel.tsx'
 import { QuestionPanel } from './QuestionPanel.tsx'
 import { findQuestionOfScreen } from './questionState.ts'
 
-const fitText = createFitContentRef(['medium', 'small'])
-
 /** The text, question or task of a lecture's screen, beside its run or page. */
 export function ActivityPanel() {
   const { lecture, screen } = useLecture()
-  const keyStep = useCurrentLectureStopStore((stop) => stop.task)
+  const part = useShownPart(lecture, screen)
+  const keyStep = useCurrentLectureStopStore((stop) => (part?.hasActivity ? stop.task : undefined))
   const stop = lecture && screen && findLectureStopOfScreen(lecture, screen)
-  const question = lecture && screen && findQuestionOfScreen(lecture, screen)
-  const { kind = 'plain', body } = (lecture && screen && findKeyStepOfScreen(lecture, screen)) ?? {}
+  const question = lecture && screen && part?.hasActivity ? findQuestionOfScreen(lecture, screen) : undefined
+  const { kind = 'plain' } = (lecture && screen && part?.hasActivity && findKeyStepOfScreen(lecture, screen)) || {}
   // A task's panel appears only when its run has loaded.
   const label = {
     plain: 'Text',
@@ -42,19 +40,8 @@ export function ActivityPanel() {
       data-has-code={keyStep?.task.functions !== undefined}
     >
       <div>
-        {body && (
-          <div
-            ref={fitText}
-            className={`${text.content} ${text.beside}`}
-            role="group"
-            aria-label="Content"
-            // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll a long text
-            tabIndex={0}
-          >
-            <ScreenBody body={body} />
-          </div>
-        )}
-        {question && <QuestionPanel question={question} />}
+        {part?.body && <ScreenContent part={part} isBesideFigure />}
+        {question && <QuestionPanel question={question} hasExplanations={part?.hasExplanations} />}
         {keyStep && stop?.beats.includes(keyStep) && (
           <LectureTaskPanel key={keyStep.claim} stop={stop} keyStep={keyStep} task={keyStep.task} />
         )}

@@ -1,5 +1,6 @@
 import { Check } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef } from 'react'
+import { formatChoiceLetter } from '../../../engine/lecture/lectureKeyStep.ts'
 import { createFitContentRef } from '../../../ui/dom/fitContent.ts'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { useFooterControls } from '../../presenter/footerControlsStore.ts'
@@ -8,7 +9,6 @@ import { goToPollPhase } from './goToPollPhase.ts'
 import { CountHandsButton, PollPhaseButtons, useLetterKey } from './PollControls.tsx'
 import styles from './PresentedQuestion.module.css'
 import {
-  formatChoiceLetter,
   getQuestionState,
   type LectureQuestion,
   POLL_PHASES,
@@ -28,14 +28,30 @@ const INSTRUCTIONS = [
   'Raise your hand for your final choice.',
 ]
 
-/** The details go before the answers become too small for the back row. */
-const fitChoices = createFitContentRef(['large', 'medium', 'small', 'brief', 'smaller', 'smallest'])
+/** The instruction goes before the answers become too small for the back row. Choices never continue on another screen. */
+const fitChoices = createFitContentRef([
+  'large',
+  'medium',
+  'small',
+  'brief',
+  'smaller',
+  'smallest',
+  'tiny',
+  'tinier',
+  'tiniest',
+])
 
 const countAllVotes = (counts: VoteCounts): number =>
   Object.values(counts).reduce<number>((sum, count = 0) => sum + count, 0)
 
 /** A question in presenter mode. The histograms appear only with the answer, so that they do not sway the second vote. */
-export function PresentedQuestion({ question }: { question: LectureQuestion }) {
+export function PresentedQuestion({
+  question,
+  hasExplanations,
+}: {
+  question: LectureQuestion
+  hasExplanations: boolean
+}) {
   const { phase: stored, votes, isCounting = false } = useQuestionStates((states) => getQuestionState(question, states))
   const { choices, isAnswerScreen, spokenQuestion } = question
   const phase = isAnswerScreen ? REVEAL_PHASE : stored
@@ -78,7 +94,7 @@ export function PresentedQuestion({ question }: { question: LectureQuestion }) {
                 ))}
               </div>
             )}
-            {isRevealed && correct && (
+            {isRevealed && correct && hasExplanations && (
               <p className={styles.explanation}>
                 <TextWithFormulas text={explanation} />
               </p>

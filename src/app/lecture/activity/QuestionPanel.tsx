@@ -22,8 +22,14 @@ import {
 } from './questionState.ts'
 import { useScrollToExplanation } from './useScrollToExplanation.ts'
 
+interface QuestionPanelProps {
+  readonly question: LectureQuestion
+  /** False if a class sees the explanations on the next screen. */
+  readonly hasExplanations?: boolean
+}
+
 /** The choices of a question. A student answers it directly, and a class goes through peer instruction. */
-export function QuestionPanel({ question }: { question: LectureQuestion }) {
+export function QuestionPanel({ question, hasExplanations = true }: QuestionPanelProps) {
   const item = useItemOnScreen()
   const isPresenting = useIsPresenting()
   switch (item?.kind) {
@@ -33,7 +39,7 @@ export function QuestionPanel({ question }: { question: LectureQuestion }) {
     case 'problem':
     case undefined:
       return isPresenting ? (
-        <PresentedQuestion question={question} />
+        <PresentedQuestion question={question} hasExplanations={hasExplanations} />
       ) : (
         <StudiedQuestion key={formatQuestionKey(question)} question={question} />
       )

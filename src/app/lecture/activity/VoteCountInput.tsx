@@ -1,6 +1,7 @@
 import type { KeyboardEvent } from 'react'
+import { formatChoiceLetter } from '../../../engine/lecture/lectureKeyStep.ts'
 import styles from './QuestionPanel.module.css'
-import { formatChoiceLetter, type VoteCountEntry } from './questionState.ts'
+import type { VoteCountEntry } from './questionState.ts'
 
 interface VoteCountInputProps extends VoteCountEntry {
   onChange(entry: VoteCountEntry): void

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
 import type { QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
-import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
+import { findKeyStepOfScreen, findScreenOutsideKeyStep } from '../lectureScreens.ts'
 
 /** The question that a screen asks or answers. */
 export interface LectureQuestion {
@@ -23,12 +23,12 @@ export function findQuestionOfScreen(lecture: LectureDocument, screen: LectureSc
   switch (keyStep?.kind) {
     case 'question': {
       const { id = '', claim, choices, question: spokenQuestion } = keyStep
-      const next = findAdjacentScreen(lecture, screen, 1)
+      const next = findScreenOutsideKeyStep(lecture, screen, 1)
       const hasAnswerScreen = next !== undefined && findKeyStepOfScreen(lecture, next)?.kind === 'answer'
       return { id, screen, claim, choices, spokenQuestion, isAnswerScreen: false, hasAnswerScreen }
     }
     case 'answer': {
-      const previous = findAdjacentScreen(lecture, screen, -1)
+      const previous = findScreenOutsideKeyStep(lecture, screen, -1)
       const question = previous && findQuestionOfScreen(lecture, previous)
       return question && { ...question, spokenQuestion: keyStep.question, isAnswerScreen: true }
     }
@@ -39,8 +39,6 @@ export function findQuestionOfScreen(lecture: LectureDocument, screen: LectureSc
       return undefined
   }
 }
-
-export const formatChoiceLetter = (index: number): string => String.fromCodePoint(65 + index)
 
 /** The phases of peer instruction, in order. */
 export const POLL_PHASES = ['Vote', 'Discuss', 'Vote again', 'Reveal'] as const

@@ -1,5 +1,5 @@
 import type { LectureKeyStep, QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
-import { formatChoiceLetter } from './questionState.ts'
+import { formatChoiceLetter } from '../../../engine/lecture/lectureKeyStep.ts'
 
 /** Returns the answers of a question or task for the speaker notes, with the correct choices first. */
 export function listSolutionNotes(keyStep: LectureKeyStep | undefined): string[] {

@@ -1,6 +1,5 @@
 import { create } from 'zustand'
 import { serializeLecture } from '../../../engine/lecture/lecture.ts'
-import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { findKeyStepErrors } from '../../../loading/lectureKeyStepErrors.ts'
 import { parseLectureFile } from '../../../loading/readLecture.ts'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
@@ -8,6 +7,7 @@ import { showErrorNotice } from '../../../store/notices.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
 import { type KeyStepChange, updateDraftKeyStep } from './model/draftEdits.ts'
+import { formatDraftError } from './model/draftErrors.ts'
 import { type DraftChangeKind, keepEarlierVersions } from './model/earlierVersions.ts'
 import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
@@ -100,12 +100,12 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
   if (changed === draft) return false
   const parsed = parseLectureFile(serializeLecture(truncateOverlongFields(draftToLecture(changed)).lecture))
   const errors = parsed.ok
-    ? parsed.file.sections.flatMap(({ stops }) =>
-        stops.flatMap((stop) => findKeyStepErrors(stop, stop.title, changed.assignment)),
+    ? parsed.file.sections.flatMap(({ stops }, i) =>
+        stops.flatMap((stop, j) => findKeyStepErrors(stop, `sections[${i}].stops[${j}]`, changed.assignment)),
       )
     : parsed.errors
   if (errors.length > 0) {
-    showErrorNotice('This change exceeds a limit of lecture files', formatErrorLines(errors))
+    showErrorNotice('Could not make this change', errors.map(formatDraftError))
     return false
   }
   const isStillTyping = typedField !== undefined && typedField === options.typedField

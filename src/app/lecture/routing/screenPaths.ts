@@ -1,4 +1,4 @@
-import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureScreen, withScreenPart } from '../../../engine/lecture/lecture.ts'
 import { CHANGED_VIEW_SEPARATOR, type LectureScreenPath } from '../../../loading/readLectureScreenPath.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import { lectureHasScreen } from '../lectureScreens.ts'
@@ -9,7 +9,9 @@ import { listStudyStops } from '../study/studyStops.ts'
 export function formatScreenSuffix(lecture: LectureDocument, screen: LectureScreen, isStudying: boolean): string {
   const stop = findLectureStopOfScreen(lecture, screen)
   const mode = isStudying && stop ? 'study' : 'screen'
-  return `/${mode}/${(stop ?? lecture.sections[screen.section])?.id}${screen.keyStep ? `/${screen.keyStep + 1}` : ''}`
+  const part = screen.part && !isStudying ? `-${screen.part + 1}` : ''
+  const number = screen.keyStep || part ? `/${(screen.keyStep ?? 0) + 1}${part}` : ''
+  return `/${mode}/${(stop ?? lecture.sections[screen.section])?.id}${number}`
 }
 
 /** Returns the URL path of a screen. If the user’s lecture is too long for a URL, the path works only in this tab. */
@@ -33,11 +35,13 @@ export const parseLectureName = (path: string): string =>
 
 /** Returns undefined if the lecture has no such screen. */
 export function findScreenOfPath(lecture: LectureDocument, path: LectureScreenPath): LectureScreen | undefined {
-  const { target, keyStep } = path
+  const { target, keyStep, part = 0 } = path
   for (const [section, { id, stops }] of lecture.sections.entries()) {
     if (id === target) return path.isStudying ? findFirstStudyScreen(lecture, section) : { section }
     const screen = { section, stop: stops.findIndex((stop) => stop.id === target), keyStep }
-    if (lectureHasScreen(lecture, screen)) return screen
+    // The author may have shortened the text since the link was made.
+    const found = [withScreenPart(screen, part), screen].find((other) => lectureHasScreen(lecture, other))
+    if (found) return found
   }
   return undefined
 }

@@ -1,13 +1,8 @@
 import { useState } from 'react'
+import { formatChoiceLetter } from '../../../engine/lecture/lectureKeyStep.ts'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { PollPhaseButtons } from '../activity/PollControls.tsx'
-import {
-  formatChoiceLetter,
-  getQuestionState,
-  type LectureQuestion,
-  REVEAL_PHASE,
-  type VoteCountEntry,
-} from '../activity/questionState.ts'
+import { getQuestionState, type LectureQuestion, REVEAL_PHASE, type VoteCountEntry } from '../activity/questionState.ts'
 import { VoteCountInput } from '../activity/VoteCountInput.tsx'
 import styles from './SpeakerView.module.css'
 import type { PresentationConnection } from './usePresentationConnection.ts'

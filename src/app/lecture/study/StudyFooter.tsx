@@ -24,7 +24,7 @@ import { findFinalTry } from '../../practice/practiceProgress.ts'
 import { usePracticeProgress } from '../../practice/practiceStore.ts'
 import { runStepKey } from '../../presenter/PresenterFooter.tsx'
 import { findQuestionOfScreen, getQuestionState, useQuestionStates } from '../activity/questionState.ts'
-import { findAdjacentScreen, findKeyStepOfScreen } from '../lectureScreens.ts'
+import { findKeyStepOfScreen, findScreenOutsideKeyStep } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
 import { openOverviewOfStudiedLecture, openStudiedStopInLab } from './leaveStudy.ts'
@@ -123,7 +123,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
             runStepKey('ArrowRight')
           }}
         >
-          {findAdjacentScreen(lecture, screen, 1) === undefined ? 'Finish' : isQuiet ? skipLabel : 'Next'}
+          {findScreenOutsideKeyStep(lecture, screen, 1) === undefined ? 'Finish' : isQuiet ? skipLabel : 'Next'}
           <ChevronRight size={18} strokeWidth={2.2} />
         </button>
       </div>

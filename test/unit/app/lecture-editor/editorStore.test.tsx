@@ -46,12 +46,12 @@ test('undo reverts all typing in one field at once, and a new edit ends the redo
   expect([editor().draft.title, outlineOf(editor().draft)]).toEqual(['z', 'A a123 b4 B C c5'])
 })
 
-test('an edit that would make the file invalid is refused with the path of the field', () => {
+test('an edit that would make the file invalid is refused with the limit in plain words', () => {
   const { draft } = editor()
   const sections = Array(LECTURE_LIMITS.sections + 1).fill(draft.sections[1])
   expect(editDraft((old) => ({ ...old, sections }))).toBe(false)
   expect(editor().draft).toBe(draft)
-  expect(useNotices.getState().notices[0].lines[0]).toMatch(/^sections:/)
+  expect(useNotices.getState().notices[0].lines[0]).toBe('Sections: the limit is 50 sections.')
 })
 
 test('texts that are too long are kept and stored, beside a valid file', () => {

@@ -34,7 +34,7 @@ export function TextBodyFields({ keyStep: { id, body = {} } }: { keyStep: DraftK
       />
       <LectureEditorTextField
         label="List"
-        hint={`one item per line, up to ${LECTURE_SCREEN_LIMITS.listItems}`}
+        hint={`one item per line, up to ${LECTURE_SCREEN_LIMITS.listItems}; indent a line to nest it`}
         rows={3}
         value={list}
         maxLength={LECTURE_SCREEN_LIMITS.listItem}

@@ -5,6 +5,7 @@ import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
+import { formatFieldPlace } from './draftErrors.ts'
 import { MAX_HEADLINE_LENGTH } from './headlineMarkup.ts'
 
 const { title } = LECTURE_LIMITS
@@ -35,46 +36,49 @@ const NESTED_TEXT_LIMITS: Record<ScreenKind, NestedLimits> = {
 interface TextField {
   /**
    * The position among the fields of `LECTURE_TEXT_LIMITS` in the whole lecture, including the empty fields. Stored
-   * drafts rely on these positions, so a nested text has its label as its key instead.
+   * drafts rely on these positions, so a nested text has the names of its fields as its key instead.
    */
   readonly key: number | string
   readonly maxLength: number
-  /** Names the field in an error message, such as "Section 2, stop 1, title". */
-  readonly label: string
+  /** The field in a lecture file, such as `sections[1].stops[0].title`. */
+  readonly path: string
 }
 
 function mapTexts(lecture: LectureDocument, change: (text: string, field: TextField) => string): LectureDocument {
   let count = 0
-  function mapFields<Item extends object>(item: Item, limits: Record<string, number>, place: string): Item {
+  function mapFields<Item extends object>(item: Item, limits: Record<string, number>, parent: string): Item {
     const changed = Object.entries(limits).flatMap(([name, maxLength]) => {
       const [text, index] = [(item as Record<string, unknown>)[name], count++]
-      const label = `${place}, ${name === 'claim' ? 'headline' : name}`
-      return typeof text === 'string' ? [[name, change(text, { key: index, maxLength, label })]] : []
+      return typeof text === 'string'
+        ? [[name, change(text, { key: index, maxLength, path: `${parent}.${name}` })]]
+        : []
     })
     return { ...item, ...Object.fromEntries(changed) }
   }
-  function mapNested(value: unknown, limits: NestedLimits, label: string): unknown {
-    if (Array.isArray(value)) return value.map((item, i) => mapNested(item, limits, `${label} ${i + 1}`))
-    if (typeof limits === 'number') return change(String(value), { key: label, maxLength: limits, label })
+  function mapNested(value: unknown, limits: NestedLimits, key: string, path: string): unknown {
+    if (Array.isArray(value)) return value.map((item, i) => mapNested(item, limits, `${key} ${i + 1}`, `${path}[${i}]`))
+    if (typeof limits === 'number') return change(String(value), { key, maxLength: limits, path })
     const fields = Object.entries(fieldsOf(value)).map(([name, field]) => [
       name,
-      field && limits[name] ? mapNested(field, limits[name], `${label}, ${name}`) : field,
+      field && limits[name] ? mapNested(field, limits[name], `${key}, ${name}`, `${path}.${name}`) : field,
     ])
     return Object.fromEntries(fields)
   }
   const limits = LECTURE_TEXT_LIMITS
   return {
-    ...mapFields(lecture, limits.lecture, 'Lecture'),
+    ...mapFields(lecture, limits.lecture, 'lecture'),
     sections: lecture.sections.map((section, i) => ({
-      ...mapFields(section, limits.section, `Section ${i + 1}`),
+      ...mapFields(section, limits.section, `sections[${i}]`),
       stops: section.stops.map((stop, j) => ({
-        ...mapFields(stop, limits.stop, `Section ${i + 1}, stop ${j + 1}`),
+        ...mapFields(stop, limits.stop, `sections[${i}].stops[${j}]`),
         beats: stop.beats.map((keyStep, k) => {
-          const place = `Section ${i + 1}, stop ${j + 1}, key step ${k + 1}`
+          const path = `sections[${i}].stops[${j}].beats[${k}]`
+          const key = `Section ${i + 1}, stop ${j + 1}, key step ${k + 1}`
           return mapNested(
-            mapFields(keyStep, limits.keyStep, place),
+            mapFields(keyStep, limits.keyStep, path),
             NESTED_TEXT_LIMITS[keyStep.kind],
-            place,
+            key,
+            path,
           ) as typeof keyStep
         }),
       })),
@@ -93,11 +97,11 @@ export function truncateOverlongFields(whole: LectureDocument): {
 } {
   const longTexts: Record<string, string> = {}
   const errors: string[] = []
-  const lecture = mapTexts(whole, (text, { key, maxLength, label }) => {
+  const lecture = mapTexts(whole, (text, { key, maxLength, path }) => {
     if (text.length <= maxLength) return text
     longTexts[key] = text
     errors.push(
-      `${label}: ${formatWithSeparators(text.length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`,
+      `${formatFieldPlace(path)}: ${formatWithSeparators(text.length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`,
     )
     return text.slice(0, maxLength)
   })
