@@ -172,7 +172,7 @@ function AppShell() {
           <LabPageHost key={`${lab.id}/${page.id}`} lab={lab} page={page} />
         </Suspense>
       )}
-      <Suspense>{hasActivity && <ActivityPanel />}</Suspense>
+      <Suspense fallback={<div hidden data-loading-panel />}>{hasActivity && <ActivityPanel />}</Suspense>
       <Suspense>
         {isStudying ? (
           <StudyFooter />

@@ -281,15 +281,43 @@ test('in PowerPoint, lists, choices and tasks are text, an answer follows its qu
   expect(slides).toEqual([
     ['A list', 'S · Text', USER_TEXT, 'A bold item', '2'],
     ['Which successor?', 'S · Vote', 'A. Node 44', 'B. Node 58', '3'],
-    ['Which successor?', 'S · Vote', 'A. Node 44', 'B. Node 58 ✓', 'It follows node 50.', '3'],
+    ['Which successor?', 'S · Vote · Answer', 'A. Node 44', 'B. Node 58 ✓', 'It follows node 50.', '3'],
     ['Joined', 'S · Vote', '4'],
     ['Crash a node', 'S · Task', 'Click a node.', 'Goal: Node 50 is down.', '5'],
-    ['Crash a node', 'S · Task', 'Solution: Crash node 50.', '5'],
+    ['Crash a node', 'S · Task · Answer', 'Solution: Crash node 50.', '5'],
     expect.arrayContaining(['S · Practice', ...problem.parts.map(({ label }) => label), '6']),
     expect.arrayContaining([...problem.parts.map(({ explanation }) => expect.stringContaining(explanation)), '6']),
   ])
   expect(strFromU8(parts['ppt/slides/slide2.xml'])).toMatch(/<a:buChar[^>]*><\/a:pPr>(?:(?!<a:pPr).)* item</)
   expect(Object.values(parts).some((bytes) => gradient.equals(bytes))).toBe(true)
+})
+
+test('pictures show the answers, and the whole ring and table of an exercise', async ({ page }) => {
+  const nodes = [3, 11, 20, 29, 41, 52, 60, 75, 83, 97, 110, 121]
+  const choices = [
+    { text: 'Node 44', explanation: 'Earlier' },
+    { text: 'Node 58', correct: true, explanation: 'Follows' },
+  ]
+  const stops = [
+    { title: 'Vote', scenario: 'chord-join-50', beats: [{ at: 'start', claim: 'Which successor?', choices }] },
+    { title: 'Practice', practice: 'chord-lookup', beats: [{ at: '7', claim: 'Try it' }] },
+    { title: 'Ring', page: 'chord/exercise', beats: [{ at: `m=7&nodes=${nodes}&question=lookup`, claim: 'Ours' }] },
+  ]
+  await openLectureExportDialog(page, { ...LECTURE, sections: [{ title: 'S', stops }] })
+  const html = (await downloadExport(page, exporting.htmlFile)).content.toString()
+  const slides = JSON.parse(/id="screens">(.*?)<\/script>/s.exec(html)[1])
+  expect(slides.map(({ number }) => number)).toEqual([1, 2, 2, 3, 3, 4])
+  const [, question, answer, problem, solution, exercise] = slides.map(({ picture }) => picture)
+  expect(question).toContain('>Node 44<')
+  expect(question).not.toContain('Follows')
+  expect(answer).toContain('Follows')
+  const { parts } = (await PROBLEM_TYPES.find(({ id }) => id === 'chord-lookup').load())(7)
+  expect(problem).not.toContain(`${parts[0].label}: `)
+  expect(solution).toContain(`${parts[0].label}: `)
+  expect(exercise).not.toContain('does not fit')
+  expect(exercise).toContain('<circle')
+  // Each node has a row, and the start of finger 6 appears only there.
+  for (const node of nodes) expect(exercise).toContain(`>${(node + 64) % 128}<`)
 })
 
 test('exports typeset formulas, and PowerPoint keeps the simple ones as text', async ({ page, browser }, testInfo) => {

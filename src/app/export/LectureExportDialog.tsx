@@ -32,7 +32,7 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
   const { title } = lecture
   const documents = createSlideAndHandoutFormats(
     title,
-    (progress, separatesText) => captureLecture(lecture, rasterizeForSlide, progress, separatesText),
+    (progress, target) => captureLecture(lecture, rasterizeForSlide, progress, target),
     hasNotes,
   )
   const html: ExportFormat = {
@@ -41,7 +41,7 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     type: 'text/html',
     make: async (progress) => {
       const builder = new LectureHtmlBuilder()
-      const screens = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress)
+      const screens = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress, 'html')
       const exported = keepSpeakerNotesIf(hasNotes, screens)
       await builder.typesetFormulas(exported)
       return [builder.build(title, exported)]

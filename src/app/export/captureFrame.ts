@@ -2,10 +2,17 @@ import type { LectureDocument, LectureScreen } from '../../engine/lecture/lectur
 import { formatAppUrl, getInitialUrlOfCopy, startAppCopy } from '../routing/appCopy.ts'
 import type { CapturedScreen } from './captureScreen.ts'
 
+export interface CaptureOptions {
+  /** Whether the picture leaves out the text, question or task beside the figure. */
+  readonly omitsPanel?: boolean
+  /** Whether the screen's question shows its answer. */
+  readonly revealsAnswer?: boolean
+}
+
 export type LectureScreenCapturer = (
   lecture: LectureDocument,
   screen: LectureScreen,
-  includesPanel?: boolean,
+  options?: CaptureOptions,
 ) => Promise<CapturedScreen>
 
 /**

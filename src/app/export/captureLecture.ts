@@ -1,37 +1,34 @@
-import { type LectureDocument, listLectureScreens, type StopKind } from '../../engine/lecture/lecture.ts'
+import { type LectureDocument, type LectureScreen, listLectureScreens } from '../../engine/lecture/lecture.ts'
+import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { changeOutsideFormulas } from '../../narration/story/formulaMarkup.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { listSolutionNotes } from '../lecture/activity/solutionNotes.ts'
 import { findKeyStepOfScreen, formatLectureBreadcrumb } from '../lecture/lectureScreens.ts'
 import { findLectureStopOfScreen } from '../lecture/lectureStore.ts'
-import { openScreenCaptureIframe } from './captureFrame.ts'
-import type { ExportedScreen } from './exportedScreen.ts'
+import { formatFormulasAsText } from './captureFormulas.ts'
+import { type LectureScreenCapturer, openScreenCaptureIframe } from './captureFrame.ts'
+import type { ExportedScreen, ExportTarget } from './exportedScreen.ts'
+import { drawFigureWithText, listSlideParagraphs } from './figureWithText.ts'
+import { createImportedPageSlide } from './importedPageSlide.ts'
 import { createPracticeSlide } from './practiceSlide.ts'
 import type { ProgressReporter } from './progressReporter.ts'
-import { readSlideContent } from './slideContent.ts'
+import { readSlideContent, type SlideContent } from './slideContent.ts'
 import type { SvgImage } from './stageImage.ts'
 
-/** The form of a stop's slides in a format that keeps text editable. */
-const SLIDE_FORMS: Record<StopKind, 'picture' | 'text' | 'problem'> = {
-  run: 'picture',
-  page: 'picture',
-  text: 'text',
-  practice: 'problem',
-  pdf: 'picture',
-}
+/** The parts of a slide that can differ between a question and its answer. */
+type SlideBody = Omit<ExportedScreen<SvgImage>, 'topic' | 'question' | 'notes'>
 
 /**
- * Captures every screen of a lecture.
+ * Captures every screen of a lecture, and adds the answers that have no screen.
  *
- * @param convert turns each picture into the form that the file needs, so that only one large SVG image is in memory.
- * @param separatesText whether paragraphs, lists, choices and images stay out of the pictures.
+ * @param convert turns each picture into the form that the file needs, so that few large SVG images are in memory.
  */
 export async function captureLecture<Picture>(
   lecture: LectureDocument,
   convert: (image: SvgImage) => Promise<Picture>,
   progress: ProgressReporter,
-  separatesText = false,
+  target: ExportTarget,
 ): Promise<ExportedScreen<Picture>[]> {
   const screens = listLectureScreens(lecture)
   if (screens.length === 0) throw new Error('this lecture has no screens. Add a stop, or include an optional stop.')
@@ -49,34 +46,64 @@ export async function captureLecture<Picture>(
       }
       const { question } = keyStep
       const notes = [keyStep.notes, ...listSolutionNotes(keyStep)].filter(Boolean).join(' ') || undefined
-      const fail = (error: Error): never => {
+      const slides = captureSlides(lecture, screen, keyStep, target, frame.capture).catch((error: Error) => {
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
-      }
-      const stop = findLectureStopOfScreen(lecture, screen)
-      const claim = changeOutsideFormulas(keyStep.claim, lecture.formulas, (text) =>
-        sentenceToText(parseKeyStepHeadline(text, [])),
-      )
-      const form = separatesText && stop ? SLIDE_FORMS[stop.kind] : 'picture'
-      if (form === 'problem' && stop?.practice !== undefined) {
-        const slide = await progress.unlessCanceled(
-          createPracticeSlide(stop.practice, keyStep.at, claim, convert).catch(fail),
-        )
-        exported.push({ topic, question, notes, ...slide })
-        continue
-      }
-      const content = separatesText
-        ? await progress.unlessCanceled(readSlideContent(lecture, screen).catch(fail))
-        : undefined
-      if (form === 'text') {
-        exported.push({ topic, headline: claim, question, notes, content: content ?? {} })
-        continue
-      }
-      const captured = frame.capture(lecture, screen, content === undefined).catch(fail)
-      const { headline, highlights, picture, altText } = await progress.unlessCanceled(captured)
-      exported.push({ topic, headline, highlights, question, notes, picture: await convert(picture), altText, content })
+      })
+      for (const { picture, ...slide } of await progress.unlessCanceled(slides))
+        exported.push({
+          ...slide,
+          topic: slide.isAddedAnswer ? `${topic} · Answer` : topic,
+          question,
+          notes,
+          picture: picture && (await convert(picture)),
+        })
     }
   } finally {
     frame.close()
   }
   return lecture.formulas ? exported.map((screen) => ({ ...screen, hasFormulas: true })) : exported
 }
+
+/** Returns the slide of a screen, followed by the slide of its answer if the lecture has no screen for that. */
+async function captureSlides(
+  lecture: LectureDocument,
+  screen: LectureScreen,
+  keyStep: LectureKeyStep,
+  target: ExportTarget,
+  capture: LectureScreenCapturer,
+): Promise<SlideBody[]> {
+  const stop = findLectureStopOfScreen(lecture, screen)
+  if (stop?.kind === 'pdf') return [{ headline: stop.title, ...(await createImportedPageSlide(stop.pdf, target)) }]
+  const headline = changeOutsideFormulas(keyStep.claim, lecture.formulas, (text) =>
+    sentenceToText(parseKeyStepHeadline(text, [])),
+  )
+  const practice = stop?.kind === 'practice' ? await createPracticeSlide(stop.practice, keyStep.at) : undefined
+
+  async function createSlide(content: SlideContent | undefined, isAnswer: boolean): Promise<SlideBody> {
+    const practiceSlide = practice && { headline, ...(isAnswer ? practice.answerFigure : practice.figure) }
+    // PowerPoint keeps the text out of the picture, so that it stays editable.
+    if (target === 'powerPoint') {
+      if (stop?.kind === 'text') return { headline, content: content ?? {} }
+      return { ...(practiceSlide ?? (await capture(lecture, screen, { omitsPanel: content !== undefined }))), content }
+    }
+    if (content && practiceSlide) return addTextToPicture(practiceSlide, content)
+    if (!isAnswer || content?.answerText === undefined) return capture(lecture, screen, { revealsAnswer: isAnswer })
+    // The panel of a task never shows the solution's text.
+    const { paragraph = '', code } = content.answerText
+    const solution = { paragraph: lecture.formulas ? await formatFormulasAsText(paragraph) : paragraph, code }
+    return addTextToPicture(await capture(lecture, screen, { omitsPanel: true }), solution)
+  }
+
+  const content = practice?.content ?? (await readSlideContent(lecture, screen))
+  const slide = await createSlide(content, false)
+  // A teacher may print an assignment for the students, whose answers count.
+  if (content?.answer !== 'next' || lecture.assignment) return [slide]
+  const answer = await createSlide({ ...content, ...content.answerText, answer: 'shown' }, true)
+  return [slide, { ...answer, isAddedAnswer: true }]
+}
+
+const addTextToPicture = (slide: SlideBody & { picture: SvgImage }, content: SlideContent): SlideBody => ({
+  ...slide,
+  picture: drawFigureWithText(slide.picture, content),
+  altText: [slide.altText, ...listSlideParagraphs(content).map(({ text }) => text)].join(' '),
+})

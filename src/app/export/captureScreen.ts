@@ -3,6 +3,7 @@ import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
+import { usePageBox } from '../../ui/page/pageBox.ts'
 import { finishAnimations, unionOfRects } from '../shell/dom.ts'
 import { NOT_EXPORTED_SELECTOR } from './domToSvg.ts'
 import type { TextRange } from './exportedScreen.ts'
@@ -58,6 +59,7 @@ export async function withLightThemeAndPresenterMode<Result>(capture: () => Prom
   const { theme } = root.dataset
   const { presenting, present } = mainView.getState()
   root.dataset.theme = 'light'
+  usePageBox.setState({ isExported: true })
   present(true)
   try {
     // Wait twice. After the first paint the figure measures its new size, and the second paint draws it at that size.
@@ -66,6 +68,7 @@ export async function withLightThemeAndPresenterMode<Result>(capture: () => Prom
     return await capture()
   } finally {
     present(presenting)
+    usePageBox.setState({ isExported: false })
     root.dataset.theme = theme
   }
 }
@@ -99,7 +102,9 @@ export async function captureShownScreen(title: string, includesPanel = true): P
 /** Returns the largest visible elements that contain none of the `omitted` elements. */
 function findContentParts(element: Element, omitted: readonly Element[]): Element[] {
   if (omitted.includes(element) || element.matches(NOT_EXPORTED_SELECTOR)) return []
-  if (omitted.some((part) => element.contains(part)) || getComputedStyle(element).display === 'contents')
+  // An exercise's answer may have been shrunk, and the space that it leaves in its ancestors is not part of the picture.
+  const isWrapper = omitted.some((part) => element.contains(part)) || element.matches(':has([data-exercise-answer])')
+  if (isWrapper || getComputedStyle(element).display === 'contents')
     return [...element.children].flatMap((child) => findContentParts(child, omitted))
   const { width, height } = element.getBoundingClientRect()
   const hasContent = element.textContent !== '' || element.matches('svg, canvas, img, :has(svg, canvas, img)')

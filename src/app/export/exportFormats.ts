@@ -1,4 +1,4 @@
-import type { ExportedScreen } from './exportedScreen.ts'
+import type { ExportedScreen, ExportTarget } from './exportedScreen.ts'
 import { rasterizeText } from './pdf/rasterizeText.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 import { encodePng, type SvgImage } from './stageImage.ts'
@@ -20,8 +20,7 @@ export interface ExportFormat {
 export const nameForNotes = (hasNotes: boolean, format: ExportFormat): ExportFormat =>
   hasNotes ? { ...format, nameSuffix: [format.nameSuffix, 'with-notes'].filter(Boolean).join('-') } : format
 
-/** With `separatesText`, the screens have their text as `content`, and not in their pictures. */
-type ScreenCapturer = (progress: ProgressReporter, separatesText?: boolean) => Promise<readonly ExportedScreen[]>
+type ScreenCapturer = (progress: ProgressReporter, target: ExportTarget) => Promise<readonly ExportedScreen[]>
 
 /** Returns the formats that turn screens into slides or pages. Their libraries are large, so they load on demand. */
 export function createSlideAndHandoutFormats(
@@ -37,7 +36,7 @@ export function createSlideAndHandoutFormats(
       type: 'application/vnd.openxmlformats-officedocument.presentationml.presentation',
       make: async (progress) => {
         const { createSlideDeck } = await import('./slides.ts')
-        return [await createSlideDeck(title, keepSpeakerNotesIf(hasNotes, await capture(progress, true)))]
+        return [await createSlideDeck(title, keepSpeakerNotesIf(hasNotes, await capture(progress, 'powerPoint')))]
       },
     }),
     pdfSlides: nameForNotes(hasNotes, {
@@ -45,7 +44,9 @@ export function createSlideAndHandoutFormats(
       label: 'PDF slides',
       make: async (progress) => {
         const { createSlidesPdf } = await import('./pdf/slidesPdf.ts')
-        return [await createSlidesPdf(title, keepSpeakerNotesIf(hasNotes, await capture(progress)), rasterizeText)]
+        return [
+          await createSlidesPdf(title, keepSpeakerNotesIf(hasNotes, await capture(progress, 'pdf')), rasterizeText),
+        ]
       },
     }),
     pdfHandout: nameForNotes(hasNotes, {
@@ -54,7 +55,9 @@ export function createSlideAndHandoutFormats(
       nameSuffix: 'handout',
       make: async (progress) => {
         const { createHandoutPdf } = await import('./pdf/handoutPdf.ts')
-        return [await createHandoutPdf(title, keepSpeakerNotesIf(hasNotes, await capture(progress)), rasterizeText)]
+        return [
+          await createHandoutPdf(title, keepSpeakerNotesIf(hasNotes, await capture(progress, 'pdf')), rasterizeText),
+        ]
       },
     }),
   }

@@ -22,12 +22,27 @@ export interface ExportedScreen<Picture = PaletteImage> {
   readonly altText?: string
   /** Only for PowerPoint. The picture then omits these parts, and a text screen has no picture. */
   readonly content?: SlideContent | undefined
-  /** Only for PowerPoint. Replaces the figure on the slide that is added for the answer. */
-  readonly answerFigure?: { readonly picture: Picture; readonly altText: string }
+  /** Whether the export has added this slide, to show the answer to the slide before it. */
+  readonly isAddedAnswer?: boolean
+  /** Only for the PDF formats. The page of the lecturer's PDF that fills the slide. The first page has the number 1. */
+  readonly pdfPage?: { readonly bytes: Uint8Array; readonly page: number }
+  /** For the other formats. A picture of that page, whose `src` is a `data:` URL of a PNG or JPEG image. */
+  readonly pageImage?: ElementSize & { readonly src: string }
 }
 
-export const isTitleScreen = ({ picture, content }: ExportedScreen<unknown>): boolean =>
-  picture === undefined && content === undefined
+/** The kind of file that receives the screens. */
+export type ExportTarget = 'powerPoint' | 'pdf' | 'html'
+
+export const isTitleScreen = ({ picture, content, pdfPage, pageImage }: ExportedScreen<unknown>): boolean =>
+  (picture ?? content ?? pdfPage ?? pageImage) === undefined
+
+/** Gives each slide the number that its screen has in the app. An added answer has the number of its question. */
+export function numberScreens<Picture>(
+  screens: readonly ExportedScreen<Picture>[],
+): (ExportedScreen<Picture> & { readonly number: number })[] {
+  let number = 0
+  return screens.map((screen) => ({ ...screen, number: screen.isAddedAnswer ? number : ++number }))
+}
 
 /** The name of the author and of the application in the metadata of exported files. */
 export const EXPORT_AUTHOR_NAME = 'Clusterscope'

@@ -6,31 +6,36 @@ import type { ProblemFigure } from '../../problems/figure.ts'
 import { withoutProblemHints } from '../../problems/hints.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { findSeedToContinue } from '../practice/practiceStore.ts'
-import type { ExportedScreen } from './exportedScreen.ts'
+import type { SlideContent } from './slideContent.ts'
 import type { SvgImage } from './stageImage.ts'
 
-/** Returns a practice problem and its solution as editable text beside a figure. `seed` is as in a key step's `at`. */
-export async function createPracticeSlide<Picture>(
-  typeId: string,
-  seed: string,
-  headline: string,
-  convert: (image: SvgImage) => Promise<Picture>,
-): Promise<Omit<ExportedScreen<Picture>, 'topic'>> {
+interface DescribedFigure {
+  readonly picture: SvgImage
+  readonly altText: string
+}
+
+interface PracticeSlide {
+  readonly content: SlideContent
+  readonly figure: DescribedFigure
+  readonly answerFigure: DescribedFigure
+}
+
+/** Returns the text and the figures of a practice problem and of its solution. `seed` is as in a key step's `at`. */
+export async function createPracticeSlide(typeId: string, seed: string): Promise<PracticeSlide> {
   const generate = await PROBLEM_TYPES.find(({ id }) => id === typeId)?.load()
   if (generate === undefined) throw new Error(`there is no problem type named “${typeId}”.`)
   const problem = withoutProblemHints(generate(seed ? Number(seed) : findSeedToContinue(typeId)))
   const { rules, code, partsTitle, parts } = problem
-  const draw = async (figure: ProblemFigure) => ({
-    picture: await convert({ svg: formatFigureSvg(figure), width: figure.width, height: figure.height }),
+  const draw = (figure: ProblemFigure) => ({
+    picture: { svg: formatFigureSvg(figure), width: figure.width, height: figure.height },
     altText: figure.description,
   })
   const answers = parts.map(
     (part) => `*${formatLabeledValue(part.label, formatCorrectAnswerAsInputText(part))}.* ${part.explanation}`,
   )
   return {
-    headline,
-    ...(await draw(problem.draw())),
-    answerFigure: await draw(drawProblemSolution(problem)),
+    figure: draw(problem.draw()),
+    answerFigure: draw(drawProblemSolution(problem)),
     content: {
       paragraph: `${stripHeadlineMarkup(problem.headline)}\n${rules}\n${partsTitle}`,
       list: parts.map(({ label, input }) =>

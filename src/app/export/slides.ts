@@ -1,11 +1,17 @@
 import { toBase64 } from '@exodus/bytes/base64.js'
-import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
+import { strFromU8, strToU8, unzipSync, type ZippableFile, zipSync } from 'fflate'
 import PptxGenJS from 'pptxgenjs'
 import { filterRecord } from '../../engine/text/collections.ts'
 import { hasFormulaMarkup } from '../../narration/story/formulaMarkup.ts'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
 import { formatFormulasAsText } from './captureFormulas.ts'
-import { EXPORT_AUTHOR_NAME, type ExportedScreen, formatSpeakerNotes, isTitleScreen } from './exportedScreen.ts'
+import {
+  EXPORT_AUTHOR_NAME,
+  type ExportedScreen,
+  formatSpeakerNotes,
+  isTitleScreen,
+  numberScreens,
+} from './exportedScreen.ts'
 import { encodePalettePng, type PaletteImage } from './paletteImage.ts'
 import { layOutTextWithFormulas } from './slideFormulas.ts'
 import {
@@ -15,16 +21,20 @@ import {
   fitPictureOnSlide,
   type PageRectangle,
   SLIDE_LAYOUT_RECTANGLES,
+  SLIDE_SIZE,
 } from './slideLayout.ts'
 import { formatSlideText } from './slideText.ts'
 
 const POINTS_PER_INCH = 72
 const KEY_STEP_MASTER = 'Key step'
 const SECTION_MASTER = 'Section title'
+const IMPORTED_PAGE_MASTER = 'Imported page'
+/** Even a portrait page covers this box. */
+const HIDDEN_TITLE_BOX = { x: 330, y: 220, width: 300, height: 100 } as const
 
 /**
- * Creates a PowerPoint file with one slide for each screen, and one more for an answer that has no screen. All text
- * stays editable, except inside the figures and in paragraphs with a formula such as a fraction.
+ * Creates a PowerPoint file with one slide for each screen. All text stays editable, except inside figures and
+ * imported pages, and in paragraphs with a formula such as a fraction.
  */
 export async function createSlideDeck(
   title: string,
@@ -39,12 +49,13 @@ export async function createSlideDeck(
   file.theme = { headFontFace: 'Georgia', bodyFontFace: 'Arial' }
   defineMaster(file, KEY_STEP_MASTER, SLIDE_LAYOUT_RECTANGLES.headline, 'top')
   defineMaster(file, SECTION_MASTER, SLIDE_LAYOUT_RECTANGLES.sectionTitle, 'middle')
-  for (const [i, screen] of screens.entries()) {
-    const { content } = screen
-    await addSlide(file, screen, i + 1)
-    if (content?.answer !== 'next') continue
-    const answered = { ...content, ...content.answerText, answer: 'shown' } as const
-    await addSlide(file, { ...screen, ...screen.answerFigure, content: answered }, i + 1)
+  if (screens.some(({ pageImage }) => pageImage)) defineMaster(file, IMPORTED_PAGE_MASTER, HIDDEN_TITLE_BOX, 'middle')
+  for (const screen of numberScreens(screens)) {
+    const slide = screen.pageImage
+      ? addImportedPage(file, screen, screen.pageImage)
+      : await addSlide(file, screen, screen.number)
+    const notes = formatSpeakerNotes(screen)
+    slide.addNotes(stripControlCharacters(screen.hasFormulas ? await formatFormulasAsText(notes) : notes))
   }
   return repairArchive((await file.write({ outputType: 'uint8array' })) as Uint8Array)
 }
@@ -64,8 +75,20 @@ function defineMaster(file: PptxGenJS, title: string, box: PageRectangle, valign
   })
 }
 
+function addImportedPage(
+  file: PptxGenJS,
+  { headline, altText = headline }: ExportedScreen,
+  image: NonNullable<ExportedScreen['pageImage']>,
+): PptxGenJS.Slide {
+  const slide = file.addSlide({ masterName: IMPORTED_PAGE_MASTER })
+  // The title is behind the picture, for PowerPoint's outline and for screen readers.
+  slide.addText(stripControlCharacters(headline), { placeholder: 'headline', color: 'FFFFFF', fontSize: 8 })
+  const box = fitPictureOnSlide(image, { x: 0, y: 0, ...SLIDE_SIZE })
+  return slide.addImage({ data: image.src, altText: stripControlCharacters(altText), ...toInches(box) })
+}
+
 /** @param number the screen's running number. PowerPoint's own numbers would also count the added answers. */
-async function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number): Promise<void> {
+async function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number): Promise<PptxGenJS.Slide> {
   const { topic, headline, summary, question, hasFormulas } = screen
   const isTitle = isTitleScreen(screen)
   const sizes = chooseSlideFontSizes(screen)
@@ -93,8 +116,7 @@ async function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number)
     fontSize: sizes.question,
     bold: true,
   })
-  const notes = formatSpeakerNotes(screen)
-  slide.addNotes(stripControlCharacters(hasFormulas ? await formatFormulasAsText(notes) : notes))
+  return slide
 }
 
 const toPngUrl = (image: PaletteImage) => `data:image/png;base64,${toBase64(encodePalettePng(image))}`
@@ -152,5 +174,10 @@ function repairArchive(archive: Uint8Array): Uint8Array<ArrayBuffer> {
   )
   for (const name of Object.keys(parts).filter((part) => /^ppt\/slides\/\w+\.xml$/.test(part)))
     edit(name, (xml) => xml.replace(/(?<=<\/a:r>)<a:pPr\b.*?<\/a:pPr>/g, ''))
-  return zipSync(parts)
+  // The pictures are already compressed.
+  const entries = Object.entries(parts).map(([name, bytes]): [string, ZippableFile] => [
+    name,
+    [bytes, { level: name.startsWith('ppt/media/') ? 0 : 6 }],
+  ])
+  return zipSync(Object.fromEntries(entries))
 }

@@ -14,7 +14,7 @@ const MAX_WAIT_ms = 30_000
 const POLL_INTERVAL_ms = 30
 
 const BUSY_SELECTOR =
-  'main[aria-busy="true"], main :is([aria-busy="true"], [data-running="true"], [data-measured="false"]), [data-formula-slot][aria-busy]'
+  'main[aria-busy="true"], main :is([aria-busy="true"], [data-running="true"], [data-measured="false"]), [data-formula-slot][aria-busy], [data-loading-panel]'
 
 /** Resolves when the run or page on screen has its results and has stopped moving, or when `isWanted` turns false. */
 export async function waitUntilScreenIsDrawn(isWanted: () => boolean): Promise<void> {

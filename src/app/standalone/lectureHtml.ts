@@ -3,7 +3,7 @@ import { sha256 } from '@noble/hashes/sha2.js'
 import { escapeHtml } from '../../engine/text/escapeHtml.ts'
 import { hasFormulaMarkup } from '../../narration/story/formulaMarkup.ts'
 import { captureInlineFormula, splitAtHighlights, typesetText } from '../export/captureFormulas.ts'
-import { EXPORT_AUTHOR_NAME, type ExportedScreen } from '../export/exportedScreen.ts'
+import { EXPORT_AUTHOR_NAME, type ExportedScreen, numberScreens } from '../export/exportedScreen.ts'
 import viewerCss from './lectureViewer.css?raw'
 import { startExportedLectureViewer, type TypesetText } from './lectureViewer.ts'
 import { toScriptSafeJson } from './scriptSafeJson.ts'
@@ -93,7 +93,7 @@ export class LectureHtmlBuilder {
 <body>
 <noscript>This lecture needs JavaScript.</noscript>
 ${VIEWER_MARKUP}
-<script type="application/json" id="screens">${toScriptSafeJson(screens)}</script>
+<script type="application/json" id="screens">${toScriptSafeJson(numberScreens(screens))}</script>
 <script type="application/json" id="formulas">${toScriptSafeJson(this.#typesetTexts)}</script>
 <script>${script}</script>
 </body>

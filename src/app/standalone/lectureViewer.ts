@@ -12,7 +12,10 @@ export function startExportedLectureViewer(): void {
   const MIN_SWIPE_px = 50
   const MAX_DIGITS = 5
   const find = (id: string, page = document) => page.getElementById(id) as HTMLElement
-  const screens: readonly ExportedScreen<string>[] = JSON.parse(find('screens').textContent ?? '')
+  const screens: readonly (ExportedScreen<string> & { number: number })[] = JSON.parse(
+    find('screens').textContent ?? '',
+  )
+  const lastNumber = screens.at(-1)?.number ?? 0
   const typesetTexts = new Map(JSON.parse(find('formulas').textContent ?? '') as TypesetText[])
   const parseSvg = (svg: string) => new DOMParser().parseFromString(svg, 'image/svg+xml').documentElement
   const indexInUrl = () => Math.max(0, Math.min(screens.length, Number.parseInt(location.hash.slice(1), 10) || 1) - 1)
@@ -41,8 +44,8 @@ export function startExportedLectureViewer(): void {
   }
 
   function describePosition(isSpeaker: boolean): string {
-    if (typed === '') return `${index + 1} of ${screens.length}${isBlank && isSpeaker ? ' (blank)' : ''}`
-    return Number(typed) > screens.length ? `There is no screen ${typed}` : `Press Enter to go to screen ${typed}`
+    if (typed === '') return `${screens[index]?.number} of ${lastNumber}${isBlank && isSpeaker ? ' (blank)' : ''}`
+    return Number(typed) > lastNumber ? `There is no screen ${typed}` : `Press Enter to go to screen ${typed}`
   }
 
   function render(page: Document): void {
@@ -53,11 +56,13 @@ export function startExportedLectureViewer(): void {
     find('headline', page).replaceChildren(...highlightHeadline(screen))
     const isSpeaker = page !== document
     write('position', describePosition(isSpeaker))
-    page.body.toggleAttribute('data-section', screen.picture === undefined)
+    page.body.toggleAttribute('data-section', !screen.picture && !screen.pageImage)
+    page.body.toggleAttribute('data-imported', screen.pageImage !== undefined)
     const picture = find('picture', page)
     picture.replaceChildren()
     picture.ariaLabel = screen.altText ?? ''
     if (screen.picture) picture.append(parseSvg(screen.picture))
+    if (screen.pageImage) picture.append(Object.assign(new Image(), { src: screen.pageImage.src, alt: '' }))
     find('blank', page).hidden = isSpeaker || !isBlank
     // The audience's window never contains the notes or the next headline.
     if (!isSpeaker) return
@@ -130,9 +135,9 @@ export function startExportedLectureViewer(): void {
     const isDigit = /^[1-9]\d*$/.test(typed + key)
     // Some keyboards need Shift for their digits.
     if (key === 'Shift' || (!isDigit && typed === '')) return false
-    const target = Number(typed) - 1
+    const target = screens.findIndex(({ number }) => number === Number(typed))
     typed = isDigit ? (typed + key).slice(0, MAX_DIGITS) : key === 'Backspace' ? typed.slice(0, -1) : ''
-    if (key === 'Enter' && target < screens.length) {
+    if (key === 'Enter' && target >= 0) {
       isBlank = false
       goTo(target)
     } else renderAll()

@@ -99,7 +99,7 @@ export function ExercisePage(props: ExercisePageProps) {
           {fields}
         </form>
         {note && <div className={styles.note}>{note}</div>}
-        <div ref={answer} className={styles.answer} data-testid="exercise-answer">
+        <div ref={answer} className={styles.answer} data-testid="exercise-answer" data-exercise-answer>
           {figure && (
             <div className={styles.figure} data-detail="figure">
               {figure}

@@ -6,6 +6,8 @@ import type { ElementSize, HtmlElementRef } from '../hooks/useElementSize.ts'
 interface PageBox extends ElementSize {
   /** Whether the page must fit without scrolling. */
   readonly isFixed: boolean
+  /** Whether an export is capturing the page. */
+  readonly isExported: boolean
 }
 
 /** The box of the open page. Style sheets query the same box as the containers `page` and `fixed-page`. */
@@ -13,6 +15,7 @@ export const usePageBox = create<PageBox>()(() => ({
   width: globalThis.innerWidth,
   height: globalThis.innerHeight,
   isFixed: false,
+  isExported: false,
 }))
 
 /** Keeps `usePageBox` equal to the size of a page's main element. */

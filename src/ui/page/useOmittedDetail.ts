@@ -7,20 +7,25 @@ import { usePageBox } from './pageBox.ts'
 /** The values of the attribute `data-detail`, in the order in which a crowded screen leaves them out. */
 const DETAILS = ['explanation', 'column', 'row', 'figure', 'section'] as const
 const ROUNDING_PX = 1
+/** The sizes that an export tries, in percent. Smaller text would be unreadable in its picture. */
+const EXPORT_ZOOM = { max: 100, min: 30, step: 2 } as const
 
 /**
  * An audience cannot scroll, and cannot read smaller text. So on a page that must fit the screen, this hook hides the
  * details inside `content` until the rest fits. While data is hidden, the element with `data-omission-note` is shown.
+ * The reader of an export can zoom, so an export first shrinks the content.
  */
 export function useOmittedDetail(content: HtmlElementRef): void {
-  const { isFixed } = usePageBox()
+  const { isFixed, isExported } = usePageBox()
   useFontsLoaded()
   // Any render may change the content.
-  useLayoutEffect(() => (isFixed && content.current ? omitDetailUntilContentFits(content.current) : undefined))
+  useLayoutEffect(() =>
+    isFixed && content.current ? omitDetailUntilContentFits(content.current, isExported) : undefined,
+  )
 }
 
 /** Returns a function that shows everything again. */
-function omitDetailUntilContentFits(content: HTMLElement): () => void {
+function omitDetailUntilContentFits(content: HTMLElement, mayShrink: boolean): () => void {
   const findAll = (selector: string) => [...content.querySelectorAll<HTMLElement>(selector)]
   const page = content.closest('main') ?? content
   const tables = findAll(':has(> table)')
@@ -40,6 +45,10 @@ function omitDetailUntilContentFits(content: HTMLElement): () => void {
   const measureExcess = () =>
     measureExcessHeight() + sum(tables, (table) => Math.max(0, table.scrollWidth - table.clientWidth - ROUNDING_PX))
 
+  if (mayShrink)
+    for (let zoom = EXPORT_ZOOM.max; zoom >= EXPORT_ZOOM.min && measureExcess() > 0; zoom -= EXPORT_ZOOM.step)
+      content.style.zoom = `${zoom}%`
+
   // The first section holds the answer itself.
   const groups = DETAILS.map((detail) => findAll(`[data-detail="${detail}"]`).slice(detail === 'section' ? 1 : 0))
   const omitted: HTMLElement[][] = []
@@ -55,5 +64,8 @@ function omitDetailUntilContentFits(content: HTMLElement): () => void {
     if (measureExcess() > remaining) setHidden(group, true)
   }
   for (const row of findAll('tbody tr').reverse()) if (measureExcessHeight() > 0) setHidden([row], true)
-  return () => setHidden([...hidden], false)
+  return () => {
+    content.style.zoom = ''
+    setHidden([...hidden], false)
+  }
 }

@@ -116,7 +116,9 @@ test("a lecture's HTML file has each font once, and user text cannot end its scr
   const html = builder.build(text, slides)
   expect(html.split(font)).toHaveLength(2)
   expect(html.match(/<\/(?:script|title)>/g)).toEqual(['</title>', '</script>', '</script>', '</script>'])
-  expect(JSON.parse(/id="screens">([^<]*)/.exec(html)[1])).toEqual(slides)
+  expect(JSON.parse(/id="screens">([^<]*)/.exec(html)[1])).toEqual(
+    slides.map((slide, i) => ({ ...slide, number: i + 1 })),
+  )
 })
 
 test('the GIF has one frame per image and loops forever', async () => {

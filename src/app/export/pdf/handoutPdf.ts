@@ -1,5 +1,5 @@
 import type { PDFPage } from 'pdf-lib'
-import { type ExportedScreen, scaleToFit } from '../exportedScreen.ts'
+import { type ExportedScreen, numberScreens, scaleToFit } from '../exportedScreen.ts'
 import { EXPORT_COLORS } from '../slideLayout.ts'
 import { type PdfLayoutBlock, PdfWriter } from './PdfWriter.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
@@ -11,6 +11,8 @@ const MARGIN = 42
 const WIDTH = PAPER.width - 2 * MARGIN
 const HEIGHT = PAPER.height - 2 * MARGIN
 const MAX_PICTURE_HEIGHT = 230
+/** An imported page includes its own title. */
+const MAX_IMPORTED_PAGE_HEIGHT = 288
 const MAX_FORMULA_TEXT_SIZE = { width: WIDTH, height: HEIGHT / 3 } as const
 const BLOCK_GAP = 5
 const ENTRY_GAP = 14
@@ -62,25 +64,34 @@ async function createEntries(
     text ? [writer.text(text, style, WIDTH, tag)] : []
   const entries: HandoutEntry[] = []
   let sectionTitle: HandoutEntry = []
-  for (const [
-    i,
-    { topic, headline, highlights, summary, question, notes, picture, altText = headline, hasFormulas },
-  ] of screens.entries()) {
+  const numbered = numberScreens(screens)
+  for (const screen of numbered) {
+    const { topic, headline, highlights, summary, question, notes, picture, pdfPage, hasFormulas } = screen
+    const { number, altText = headline } = screen
     const writeProse = async (text: string | undefined, style: PdfTextStyle, tag?: 'H2') =>
       text && hasFormulas
         ? [await writer.textWithFormulas(text, style, MAX_FORMULA_TEXT_SIZE, tag)]
         : write(text, style, tag)
-    if (picture === undefined) {
+    const position = `Screen ${number} of ${numbered.at(-1)?.number}`
+    let slide: HandoutEntry
+    if (pdfPage) {
+      const form = await writer.importPage(pdfPage)
+      const size = scaleToFit(form, { width: WIDTH, height: MAX_IMPORTED_PAGE_HEIGHT })
+      slide = [...write(position, STYLES.muted), writer.framed(writer.importedPage(form, size, altText), size.width)]
+    } else if (picture) {
+      slide = [
+        ...write(`${position} · ${topic}`, STYLES.muted),
+        ...(await writeProse(headline, { ...STYLES.headline, highlights }, 'H2')),
+        writer.picture(picture, scaleToFit(picture, { width: WIDTH, height: MAX_PICTURE_HEIGHT }), altText),
+      ]
+    } else {
       sectionTitle = [...write(headline, STYLES.section, 'H1'), ...(await writeProse(summary, STYLES.notes))]
       continue
     }
-    const size = scaleToFit(picture, { width: WIDTH, height: MAX_PICTURE_HEIGHT })
     entries.push([
       ...(entries.length === 0 ? write(title, STYLES.title, 'H1') : []),
       ...sectionTitle,
-      ...write(`Screen ${i + 1} of ${screens.length} · ${topic}`, STYLES.muted),
-      ...(await writeProse(headline, { ...STYLES.headline, highlights }, 'H2')),
-      writer.picture(picture, size, altText),
+      ...slide,
       ...(await writeProse(question, STYLES.question)),
       // Without its line breaks, even the longest note fits on a page.
       ...(await writeProse(notes?.replace(/\s+/g, ' '), STYLES.notes)),

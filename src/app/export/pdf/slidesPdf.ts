@@ -1,5 +1,6 @@
+import type { PDFPage } from 'pdf-lib'
 import { formatFormulasAsText } from '../captureFormulas.ts'
-import { type ExportedScreen, formatSpeakerNotes } from '../exportedScreen.ts'
+import { type ExportedScreen, formatSpeakerNotes, numberScreens, scaleToFit } from '../exportedScreen.ts'
 import {
   chooseSlideFontSizes,
   EXPORT_COLORS,
@@ -10,6 +11,7 @@ import {
 } from '../slideLayout.ts'
 import type { PdfTag } from './PdfStructure.ts'
 import { PdfWriter } from './PdfWriter.ts'
+import type { PageForm } from './pageForm.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
 import type { PdfTextStyle } from './wrapText.ts'
 
@@ -20,18 +22,32 @@ const PROSE_BOXES: readonly PageRectangle[] = [
   SLIDE_LAYOUT_RECTANGLES.question,
 ]
 
-/** Creates a PDF file with one 16:9 page for each screen. The speaker notes are comments. */
+/** Creates a PDF file with one page for each screen. The speaker notes are comments. */
 export async function createSlidesPdf(
   title: string,
   screens: readonly ExportedScreen[],
   rasterizeText: TextRasterizer,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const writer = await PdfWriter.create(title, rasterizeText)
-  for (const [i, screen] of screens.entries()) await addSlidePage(writer, screen, i + 1)
+  for (const screen of numberScreens(screens)) {
+    const page = screen.pdfPage
+      ? addImportedPage(writer, await writer.importPage(screen.pdfPage), screen)
+      : await addSlidePage(writer, screen, screen.number)
+    const notes = formatSpeakerNotes(screen)
+    if (notes !== '') writer.addNotes(page, screen.hasFormulas ? await formatFormulasAsText(notes) : notes)
+  }
   return writer.save()
 }
 
-async function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number): Promise<void> {
+/** The page keeps its own aspect ratio, so that a 4:3 page still fills a 4:3 projector. */
+function addImportedPage(writer: PdfWriter, form: PageForm, { headline, altText = headline }: ExportedScreen): PDFPage {
+  const size = scaleToFit(form, SLIDE_SIZE)
+  const page = writer.addPage(size)
+  writer.importedPage(form, size, altText).draw(page, 0, 0)
+  return page
+}
+
+async function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: number): Promise<PDFPage> {
   const { topic, headline, highlights, summary, question, picture, altText = headline } = screen
   const page = writer.addPage(SLIDE_SIZE)
   const sizes = chooseSlideFontSizes(screen)
@@ -77,6 +93,5 @@ async function addSlidePage(writer: PdfWriter, screen: ExportedScreen, number: n
     muted(sizes.number),
     true,
   )
-  const notes = formatSpeakerNotes(screen)
-  if (notes !== '') writer.addNotes(page, screen.hasFormulas ? await formatFormulasAsText(notes) : notes)
+  return page
 }
