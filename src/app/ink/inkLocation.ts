@@ -27,6 +27,7 @@ const nameKeyStep = ({ id, at, claim }: LectureKeyStep): string => id ?? hashVal
 export function nameLectureScreen(lecture: LectureDocument, screen: LectureScreen): string {
   const stop = findLectureStopOfScreen(lecture, screen)
   if (stop === undefined) return lecture.sections[screen.section]?.id ?? ''
+  if (stop.kind === 'pdf') return stop.id
   const names = stop.beats.slice(0, (screen.keyStep ?? 0) + 1).map(nameKeyStep)
   const occurrence = names.filter((name) => name === names.at(-1)).length
   return [stop.id, names.at(-1), occurrence, ...(screen.part ? [screen.part] : [])].join('/')

@@ -17,9 +17,12 @@ const findApp = (): Element => document.querySelector('[data-app]') ?? document.
 
 export function measureScreenLayout(needsLandmarks: boolean): ScreenLayout {
   const footer = document.querySelector('[data-presenter-footer]')
+  // A hidden footer lies over a page of a PDF, and the lecturer must be able to mark that part of the page too.
+  const isOverPdf =
+    footer && getComputedStyle(footer).position === 'absolute' && document.querySelector('[data-pdf-page]')
   return {
     window: { width: innerWidth, height: innerHeight },
-    footer: footer ? getElementRectInViewport(footer) : undefined,
+    footer: footer && !isOverPdf ? getElementRectInViewport(footer) : undefined,
     landmarks: needsLandmarks ? measureLandmarks(findApp()) : new Map(),
   }
 }
