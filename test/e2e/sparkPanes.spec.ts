@@ -50,6 +50,23 @@ test('the comparison follows the cache switch, and disappears with another progr
   await expect(sparkPanes.comparison(page)).toBeHidden()
 })
 
+test('Run uses an edit that was made just before the click', async ({ page }) => {
+  await open(page, LAZY)
+  await programEditor.openButton(page).click()
+  await programEditor.code(page).fill(DOUBLE)
+  // No task may run between the edit and the click, as on a page that is busy.
+  await programEditor.code(page).evaluate(
+    async (code, run) => {
+      code.lastElementChild.append('; numbers.count()')
+      await Promise.resolve()
+      run.click()
+    },
+    await programEditor.run(page).elementHandle(),
+  )
+  await expect(programEditor.dialog(page)).toBeHidden()
+  await expectFinalResults(page, ['[2,4,6]', '3'])
+})
+
 test('the panels show the line, the records and the cache of the acting executor', async ({ page }) => {
   const model = await modelOf('spark-pagerank')
   const step = model.findStep(({ after }) => Object.values(after?.cache ?? {}).some((records) => records.length > 0))

@@ -2,6 +2,7 @@ import { javascript } from '@codemirror/lang-javascript'
 import type { Extension } from '@codemirror/state'
 import { EditorView } from '@codemirror/view'
 import { useEffect, useEffectEvent, useRef } from 'react'
+import { flushSync } from 'react-dom'
 import { createCodeEditorView } from './createCodeEditorView.ts'
 import {
   type CodeErrorHighlight,
@@ -48,7 +49,9 @@ export function CodeMirrorEditor({
     const element = host.current
     if (element === null) return
     const view = createCodeEditorView(element, { label, text: getText(), fillsParent, syntax }, (edited) => {
-      if (!isReplacingText.current) reportChange(edited)
+      // CodeMirror reports most edits outside an input event. On a busy page, React would render such an edit late, and
+      // a click on Run would use the code before it.
+      if (!isReplacingText.current) flushSync(() => reportChange(edited))
     })
     editor.current = view
     // Keep key events from reaching the page. The editor is in a shadow root, so the page cannot see that they come
