@@ -7,8 +7,8 @@
  * machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, bugs, problems, grade,
- * spark, operations, wordcount, streaming, trace, page, phone, live, drag, search. By default, all parts run. The last five
- * need `npm run build`.
+ * spark, operations, wordcount, streaming, trace, page, phone, live, drag, search, slides. By default, all parts run. The
+ * last six need `npm run build`. `slides --pdf FILE` measures your own PDF.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -33,6 +33,7 @@ import { compareWithBaseline, heapUsed, median, type Ratio } from './measure.ts'
 import { benchmarkTimeToVerdict } from './modelChecker.ts'
 import { benchProtocol, benchScenario, createSimulationLoop, type Model } from './models.ts'
 import { operationGrowth } from './operationGrowth.ts'
+import { benchmarkOwnSlides } from './ownSlides.ts'
 import { measurePage } from './page.ts'
 import { comparePbs } from './pbs.ts'
 import { benchmarkPhone } from './phone.ts'
@@ -357,9 +358,10 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   live: () => benchmarkLiveSystems(note),
   drag: () => benchmarkKeyDrag(note),
   search: () => benchmarkSearch(note),
+  slides: () => benchmarkOwnSlides(note, values.pdf),
 }
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, baseline: { type: 'string' } },
+  options: { json: { type: 'string' }, baseline: { type: 'string' }, pdf: { type: 'string' } },
   allowPositionals: true,
 })
 for (const name of positionals.length > 0 ? positionals : Object.keys(parts)) {

@@ -17,10 +17,12 @@ const MAX_SUGGESTIONS = 3
 const MAX_WORDS = 80
 const TITLE_WEIGHT = 4
 const SYNONYM_WEIGHT = 0.7
-const CORE_TOPIC_WEIGHT = 1.3
+const MAIN_LESSON_WEIGHT = 1.3
 const DECK_TOPIC_WEIGHT = 2
 /** A lesson must have this share of the slide's words, so that a slide about office hours gets no suggestion. */
 const MIN_MATCHED_SHARE = 0.3
+
+const MAIN_LESSON_PATHS = new Set(CORE_TOPICS.flatMap(({ lab, lessons }) => lessons.map((name) => `/${lab}/${name}`)))
 
 const listWordStems = (text: string): string[] =>
   distinctItems(listStems(text).filter((stem) => /\p{L}.|[+>]/u.test(stem)))
@@ -49,10 +51,10 @@ export function suggestLessons<Lesson>(slide: SlideText, candidates: ReadonlyMap
     const matched = words.filter(({ scores }) => scores.has(entry))
     const share = matched.reduce((sum, { weight }) => sum + weight, 0) / totalWeight
     if (!lesson || !(share >= MIN_MATCHED_SHARE)) return []
-    const isCore = CORE_TOPICS.some(({ id }) => id === entry.topic)
+    const isMain = 'path' in entry.target && MAIN_LESSON_PATHS.has(entry.target.path)
     const isDeckTopic = listWordStems(entry.topic ?? '').some((stem) => deckStems.includes(stem))
     const score = matched.reduce((sum, { scores, weight }) => sum + weight * (scores.get(entry) ?? 0), 0)
-    return { lesson, score: score * (isCore ? CORE_TOPIC_WEIGHT : 1) * (isDeckTopic ? DECK_TOPIC_WEIGHT : 1) }
+    return { lesson, score: score * (isMain ? MAIN_LESSON_WEIGHT : 1) * (isDeckTopic ? DECK_TOPIC_WEIGHT : 1) }
   })
   return ranked
     .sort(descendingBy('score'))

@@ -3,6 +3,7 @@ export const selectors = {
   readyPage: 'main[data-ready="true"]',
   recordedRun: 'main[data-recording="false"]',
   runAtStep: (step: number) => `main[data-step="${step}"]`,
+  presentDraft: 'button[aria-label="Present"]',
   presenterMode: ':root[data-mode="presenter"]',
   narration: '[data-testid="narration"]',
   stage: '[data-stage]',

@@ -1,0 +1,137 @@
+import { readFileSync } from 'node:fs'
+import { resolve } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import type { Page } from '@playwright/test'
+import { strFromU8, unzipSync } from 'fflate'
+import { PDFDocument } from 'pdf-lib'
+import { decompressFromUrl } from '../../src/store/url/urlCompression.ts'
+import { CHORD_SLIDES, createDeck } from '../support/slideDecks.ts'
+import { editor } from './locators/lectureEditor.ts'
+import { ownSlides } from './locators/ownSlides.ts'
+import { lecture } from './locators/presenting.ts'
+import { expectNoViolations } from './support/accessibility.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+
+test.use({
+  fresh: true,
+  contextOptions: { reducedMotion: 'reduce' },
+  permissions: ['clipboard-read', 'clipboard-write'],
+})
+
+const [TITLE, FINGERS, SOLUTIONS, JOINING, HOURS] = CHORD_SLIDES.map(([title]) => title)
+
+const drop = (page: Page, name: string, buffer: Buffer) =>
+  page.locator('input[type=file]').setInputFiles({ name, mimeType: '', buffer })
+
+async function download(page: Page, start: () => Promise<void>) {
+  const [file] = await Promise.all([page.waitForEvent('download'), start()])
+  return readFileSync(await file.path())
+}
+
+async function importWithoutSolutions(page: Page) {
+  await drop(page, 'week 5.pdf', await createDeck(CHORD_SLIDES))
+  await editor.row(page, SOLUTIONS).click()
+  await ownSlides.skip(page).check()
+}
+
+async function countPages(pdfs: Record<string, string>) {
+  return (await PDFDocument.load(Buffer.from(Object.values(pdfs)[0], 'base64'))).getPageCount()
+}
+
+test('a PDF becomes a lecture with a run, which stays beside its page in a new version', async ({ page }) => {
+  await open(page, '#/teach')
+  await importWithoutSolutions(page)
+  await editor.row(page, JOINING).click()
+  await editor.notes(page).fill('Ask first')
+  await expectNoViolations(page, 'a page in the editor')
+  await ownSlides.suggestions(page).first().click()
+  await expect(editor.keySteps(page).first()).toBeVisible()
+  const run = await editor.outline(page).nth(5).innerText()
+
+  await page.reload()
+  await editor.row(page, JOINING).first().click()
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), ownSlides.replace(page).click()])
+  const buffer = await createDeck(CHORD_SLIDES.toSpliced(1, 0, ['Napster', 'A central index']))
+  await chooser.setFiles({ name: 'new.pdf', mimeType: '', buffer })
+  await expect(editor.outline(page)).toHaveText([TITLE, TITLE, 'Napster', FINGERS, SOLUTIONS, JOINING, run, HOURS])
+  await expect(editor.notes(page)).toHaveValue('Ask first')
+
+  await editor.present(page).click()
+  for (const number of [1, 2, 3]) {
+    await expect(ownSlides.page(page.locator('[data-mode=presenter]'), number)).toBeVisible()
+    await page.keyboard.press('ArrowRight')
+  }
+  await expect(ownSlides.page(page, 5)).toBeVisible()
+  await expect(page.locator('main')).toContainText(CHORD_SLIDES[3][1])
+  const [box, width] = [await ownSlides.page(page, 5).boundingBox(), await page.evaluate(() => innerWidth)]
+  expect(box?.width).toBeCloseTo(width, 0)
+  await expectNoViolations(page, 'a presented page')
+  await page.keyboard.press('ArrowRight')
+  await expect(editor.openedRun(page)).toBeVisible()
+})
+
+test('the zip file keeps the whole PDF, and a link only the shown pages', async ({ page }) => {
+  await open(page, '#/teach')
+  await importWithoutSolutions(page)
+  const zip = await download(page, () => editor.save(page).click())
+  await editor.shareLink(page).click()
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#/lecture/~')
+  const link = await page.evaluate(() => navigator.clipboard.readText())
+  const { value } = decompressFromUrl(link.split('~')[1], 1e6)
+  expect(JSON.stringify(value)).not.toContain(SOLUTIONS)
+  expect(await countPages(value.pdfs)).toBe(4)
+
+  await page.evaluate(() => indexedDB.deleteDatabase('clusterscope.pdfs'))
+  await page.goto('about:blank')
+  await page.goto(link)
+  await lecture.start(page).click()
+  await expect(ownSlides.page(page, 1)).toBeVisible()
+
+  await open(page, '#/teach')
+  await drop(page, 'lecture.json', Buffer.from(strFromU8(unzipSync(zip)['lecture.json'])))
+  await expect(ownSlides.missing(page).first()).toBeVisible()
+  await drop(page, 'chord.zip', zip)
+  await editor.editButton(page).click()
+  await editor.row(page, SOLUTIONS).click()
+  await expect(ownSlides.page(page, 3)).toBeVisible()
+})
+
+test('a file that cannot be imported gets its reason', async ({ page }) => {
+  const deck = await createDeck(CHORD_SLIDES)
+  const encrypted = await PDFDocument.load(deck)
+  const key = 'x'.repeat(32)
+  const { context } = encrypted
+  context.trailerInfo.Encrypt = context.obj({ Filter: 'Standard', V: 1, R: 2, P: -4 })
+  const text = Buffer.from(await encrypted.save({ useObjectStreams: false })).toString('latin1')
+  await open(page, '#/teach')
+  for (const [name, buffer, message] of [
+    ['week5.pptx', deck, ownSlides.advice],
+    ['cut.pdf', deck.subarray(0, 300), ownSlides.damaged],
+    ['locked.pdf', Buffer.from(text.replace('/P -4', `/P -4 /O (${key}) /U (${key})`), 'latin1'), ownSlides.encrypted],
+    ['long.pdf', await createDeck(Array(501).fill(['Page'])), ownSlides.tooManyPages],
+  ] as const) {
+    await drop(page, name, buffer)
+    await expect(message(page).first()).toBeVisible()
+    await expect(page).toHaveURL(/#\/teach$/)
+  }
+})
+
+test('offline, the single file imports a PDF and hands out the lecture as one file', async ({
+  page,
+  context,
+}, testInfo) => {
+  await context.setOffline(true)
+  await page.goto(pathToFileURL(resolve('dist/clusterscope.html')).href)
+  await waitUntilReady(page)
+  await importWithoutSolutions(page)
+  await editor.shareLink(page).click()
+  const [file] = await Promise.all([page.waitForEvent('download'), ownSlides.downloadInstead(page).click()])
+  const path = testInfo.outputPath('students.html')
+  await file.saveAs(path)
+  expect(await countPages(JSON.parse(/id="pdfs"[^>]*>([^<]*)/.exec(readFileSync(path, 'utf8'))[1]))).toBe(4)
+  await page.goto(pathToFileURL(path).href)
+  await lecture.start(page).click()
+  await expect(ownSlides.page(page, 1)).toBeVisible()
+  await page.reload()
+  await expect(ownSlides.page(page, 1)).toBeVisible()
+})

@@ -1,0 +1,135 @@
+import { describe, expect, test } from 'vitest'
+import {
+  createDraftLectureStop,
+  createLectureDraft,
+  EMPTY_LECTURE,
+  listDraftStops,
+} from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
+import { matchPages } from '../../../../src/app/lecture/editor/model/matchPages.ts'
+import { NEW_TEXT_STOP } from '../../../../src/app/lecture/editor/model/newScreens.ts'
+import { createPageStops, replaceDeck } from '../../../../src/app/lecture/editor/model/pdfStops.ts'
+import { readPageText } from '../../../../src/app/pdf/pageText.ts'
+import { suggestLessons } from '../../../../src/app/search/suggestLessons.ts'
+import { listLectureScreens } from '../../../../src/engine/lecture/lecture.ts'
+import { CHORD_SLIDES } from '../../../support/slideDecks.ts'
+
+const deckOf = (file, titles) => ({
+  file,
+  pages: [...titles].map((title, i) => ({
+    title,
+    lines: [title, `word${title} text${title}`, `${i + 1} / ${titles.length}`],
+  })),
+})
+
+/** In `outline`, a capital letter is a page of the old PDF, and a small letter is another stop. */
+function replace(before, outline, after, change = (stop) => stop) {
+  const old = deckOf('old.pdf', before)
+  const pages = createPageStops(old)
+  const stops = [...outline].map((title) =>
+    change(pages[before.indexOf(title)] ?? createDraftLectureStop({ ...NEW_TEXT_STOP, title })),
+  )
+  const draft = createLectureDraft({ ...EMPTY_LECTURE, sections: [{ title: 'Slides', stops }] })
+  const result = replaceDeck(draft, old, deckOf('new.pdf', after))
+  const replaced = listDraftStops(result.draft)
+  for (const { title, pdf } of replaced) if (pdf?.file === 'new.pdf') expect(after[pdf.page - 1]).toBe(title)
+  return { ...result, outline: replaced.map(({ title, optional }) => (optional ? `(${title})` : title)).join('') }
+}
+
+describe('replacing the PDF', () => {
+  test.each([
+    ['an inserted page', 'ABC', 'ArBCs', 'XABYC', 'XArBYCs'],
+    ['a page inserted after a page with a run', 'AB', 'ArB', 'AXB', 'ArXB'],
+    ['reordered pages', 'ABC', 'ArBCs', 'CAB', 'CsArB'],
+    ['the lecturer’s own order', 'ABC', 'CsAB', 'ABCX', 'CsXAB'],
+    ['a page that the lecturer has removed', 'ABC', 'AC', 'ABC', 'AC'],
+    ['a different PDF', 'AB', 'rAsB', 'XY', 'rXYs'],
+  ])('%s', (_, before, outline, after, expected) => {
+    expect(replace(before, outline, after).outline).toBe(expected)
+  })
+
+  test('lists the stops of a page that was not found', () => {
+    const { outline, unplaced } = replace('ABC', 'ABrsC', 'AC')
+    expect(outline).toBe('ArsC')
+    expect(unplaced.map(({ page, followers }) => [page, ...followers].map(({ title }) => title))).toEqual([
+      ['B', 'r', 's'],
+    ])
+  })
+
+  test('keeps the notes of a page that was not found', () => {
+    const withNotes = (stop) => ({ ...stop, beats: [{ ...stop.beats[0], notes: 'Ask first' }] })
+    expect(replace('AB', 'AB', 'A', withNotes).outline).toBe('A(B)')
+  })
+
+  test('never shows the rewritten version of a skipped page', () => {
+    const skipB = (stop) => ({ ...stop, optional: stop.title === 'B' })
+    expect(replace('ABC', 'ABC', 'ABXC', skipB).outline).toBe('A(B)XC')
+    expect(replace('ABC', 'ABC', 'AXC', skipB).outline).toBe('A(X)C')
+    expect(replace('ABC', 'AC', 'AXC').outline).toBe('A(X)C')
+  })
+
+  test('tells apart the steps of an animated slide, and finds an edited page', () => {
+    const steps = ['Join ask', 'Join ask notify', 'Join ask notify move'].map((line) => [line])
+    const matches = matchPages([...steps, ['one two three four']], [['New'], ...steps, ['one two three five']])
+    expect(Object.fromEntries(matches)).toEqual({ 1: 2, 2: 3, 3: 4, 4: 5 })
+  })
+
+  test('matches pages without text only if their number is the same', () => {
+    expect(matchPages([[], ['a'], []], [['b'], [], ['a'], []])).toEqual(
+      new Map([
+        [1, 2],
+        [2, 3],
+        [3, 4],
+      ]),
+    )
+    expect(matchPages([[], []], [[], [], []]).size).toBe(0)
+  })
+})
+
+test('a section that starts with a page has no title screen', () => {
+  const stops = createPageStops(deckOf('a.pdf', 'AB'))
+  expect(listLectureScreens({ sections: [{ id: 'a', title: 'A', stops }] }).map(({ stop }) => stop)).toEqual([0, 1])
+})
+
+test.each([
+  [
+    'the largest text',
+    [
+      ['Week 5', 10],
+      ['Finger', 30],
+      ['tables', 30],
+      ['A bullet', 20],
+    ],
+    'Finger tables',
+  ],
+  [
+    'not a large sign',
+    [
+      ['Sums', 30],
+      ['∑', 50],
+    ],
+    'Sums',
+  ],
+  [
+    'the first line, if all are alike',
+    [
+      ['One', 9],
+      ['Two', 9],
+      ['Three', 9],
+      ['Four', 9],
+    ],
+    'One',
+  ],
+  ['empty without words', [['12', 9]], ''],
+])('the title of a page is %s', (_, lines, title) => {
+  expect(readPageText(lines.map(([str, height]) => ({ str, height, hasEOL: true }))).title).toBe(title)
+})
+
+test.each([
+  [1, '/chord/chord-fingers-80'],
+  [3, '/chord/chord-join-50'],
+  [4, undefined],
+])('slide %i gets the suggestion %s', (index, expected) => {
+  const [title, ...bullets] = CHORD_SLIDES[index]
+  const everyLesson = { get: (path) => (/^\/(\w+)\/\1-/.test(path) ? path : undefined) }
+  expect(suggestLessons({ deckTitle: 'Chord', title, lines: bullets }, everyLesson)[0]).toBe(expected)
+})
