@@ -65,6 +65,7 @@ export function ExercisePage(props: ExercisePageProps) {
           {tryFirstPath && (
             <Button
               className={styles.stepThrough}
+              data-control
               onClick={() => {
                 flushUrlState()
                 location.hash = tryFirstPath
@@ -76,6 +77,7 @@ export function ExercisePage(props: ExercisePageProps) {
           <Button
             weight={scenario ? 'solid' : 'plain'}
             className={styles.stepThrough}
+            data-control
             data-shown-to-audience
             disabled={scenario === undefined}
             onClick={() => {
