@@ -78,6 +78,15 @@ test('a list shrinks until it fits, and a longer list continues on a further scr
   await page.reload()
   await expect(page.getByRole('heading', { level: 1 })).toContainText('(continued)')
   await expect(page.locator('main li li').last()).toContainText('item27')
+  // The other tests rely on this: a word that is scrolled out of view does not count.
+  await page
+    .locator('main li li')
+    .last()
+    .evaluate((item) => {
+      const content = item.closest('[data-fit]')
+      if (content instanceof HTMLElement) content.style.maxHeight = '60px'
+    })
+  expect((await listVisibleWords(page)).map(({ word }) => word)).not.toContain('item27')
 })
 
 for (const viewport of [
@@ -86,9 +95,20 @@ for (const viewport of [
 ])
   test(`presenter mode shows every word of random screens at ${viewport.width} px`, async ({ page }) => {
     await page.setViewportSize(viewport)
-    const file = await generateLecture(10, 4)
+    const file = await generateLecture(6, 2)
     expectEveryWord(file, await presentToEnd(page, file))
   })
+
+test('an export keeps the line breaks inside a text without spaces', async ({ page, browser }, testInfo) => {
+  const paragraph = 'x'.repeat(400)
+  await openLectureFile(page, createLectureFile({ text: true, beats: [{ claim: 'Headline', body: { paragraph } }] }))
+  const html = await exportToFile(page, exporting.htmlFile, testInfo.outputPath('lecture.html'))
+  const viewer = await browser.newPage()
+  await viewer.goto(`${pathToFileURL(html).href}#2`)
+  const lines = (await listVisibleWords(viewer)).filter(({ box }) => box)
+  await viewer.close()
+  expect(lines.map(({ word }) => word).join('')).toBe(paragraph)
+})
 
 const isInstalled = (program: string, option: string) => spawnSync(program, [option]).error === undefined
 
@@ -153,7 +173,7 @@ test('the HTML file and both PDF files show every word of random screens', async
 test('the PowerPoint file shows every word of random screens above its footer', async ({ page }, testInfo) => {
   test.skip(!isInstalled('soffice', '--version') || !isInstalled('pdftotext', '-v'), 'needs LibreOffice and Poppler')
   test.slow()
-  const file = await generateLecture(10, 2)
+  const file = await generateLecture(8, 1)
   await openLectureFile(page, file)
   const slides = await exportToFile(page, exporting.slides, testInfo.outputPath('slides.pptx'))
   const profile = `-env:UserInstallation=${pathToFileURL(testInfo.outputPath('profile'))}`

@@ -148,21 +148,48 @@ interface TextLine {
   left: number
   right: number
   words: string
-  /**
-   * False if the last word is split and continues on the next line. `words` then contains more text than this line
-   * shows.
-   */
+  /** False if a word has several boxes, as in text with two directions. `right` then ends too early. */
   isComplete: boolean
+}
+
+interface Word {
+  word: string
+  readonly index: number
+}
+
+function listBoxes(text: Text, { word, index }: Word): DOMRect[] {
+  const range = document.createRange()
+  range.setStart(text, index)
+  range.setEnd(text, index + word.length)
+  // For the first word of a line, WebKit also reports an empty rectangle at the end of the line before.
+  return [...range.getClientRects()].filter(({ width }) => width > 0)
+}
+
+/** Divides a word at its line breaks. A Chinese sentence or a long URL is one word on several lines. */
+function splitAtLineBreaks(text: Text, whole: Word): Word[] {
+  if (listBoxes(text, whole).length < 2) return [whole]
+  const pieces: Word[] = []
+  let lineBottom = Number.NEGATIVE_INFINITY
+  for (const { 0: word, index } of whole.word.matchAll(/.\p{M}*/gu)) {
+    const character = { word, index: whole.index + index }
+    const box = listBoxes(text, character).at(-1)
+    const piece = pieces.at(-1)
+    if (piece && (box === undefined || box.top + box.height / 2 < lineBottom)) piece.word += word
+    else {
+      pieces.push(character)
+      lineBottom = box?.bottom ?? lineBottom
+    }
+  }
+  return pieces
 }
 
 function measureTextLines(text: Text, parent: Element): TextLine[] {
   const lines: TextLine[] = []
-  const range = document.createRange()
-  for (const { 0: word, index } of text.data.matchAll(/\S+/g)) {
-    range.setStart(text, index)
-    range.setEnd(text, index + word.length)
-    // For the first word of a line, WebKit also reports an empty rectangle at the end of the line before.
-    const [first, ...others] = [...range.getClientRects()].filter(({ width }) => width > 0)
+  const words = [...text.data.matchAll(/\S+/g)].flatMap(({ 0: word, index }) =>
+    splitAtLineBreaks(text, { word, index }),
+  )
+  for (const { word, index } of words) {
+    const [first, ...others] = listBoxes(text, { word, index })
     if (first === undefined) continue
     const { left, right, top, height } = getElementRectInViewport(parent, first)
     const isComplete = others.length === 0

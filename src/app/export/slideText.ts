@@ -2,8 +2,9 @@ import { sum } from 'd3-array'
 import type PptxGenJS from 'pptxgenjs'
 import { formatChoiceLetter } from '../../engine/lecture/lectureKeyStep.ts'
 import { isNestedItem } from '../../engine/lecture/nestedList.ts'
+import { countCodeColumns } from '../../engine/lecture/screenTextLayout.ts'
 import { splitBoldPhrases } from '../../narration/story/formulaMarkup.ts'
-import { wrapText } from '../../scene/graphics/fitText.ts'
+import { estimateTextWidth, wrapText } from '../../scene/graphics/fitText.ts'
 import { stripControlCharacters } from '../../ui/dom/xml.ts'
 import type { SlideContent } from './slideContent.ts'
 import { EXPORT_COLORS, type PageRectangle } from './slideLayout.ts'
@@ -16,6 +17,8 @@ interface Paragraph {
 }
 
 const FONT_SIZES = [24, 22, 20, 18, 16, 14, 13, 12, 11, 10, 9, 8, 7, 6]
+/** Code shrinks to this size before its lines wrap. */
+const MIN_UNWRAPPED_CODE_SIZE = 13
 const LINE_HEIGHT = 1.2
 const PARAGRAPH_GAP = 0.4
 export const BULLET_INDENT = 22
@@ -44,12 +47,41 @@ function listParagraphs(
   ]
 }
 
+const COLUMN_GAP = 24
+const MIN_COLUMN_WIDTH = 180
+const CODE_COLUMN_FONT_SIZE = 16
+
+export interface SlideTextBox {
+  readonly box: PageRectangle
+  readonly runs: PptxGenJS.TextProps[]
+}
+
+/** Returns the text boxes of a slide. Prose, code and choices are side by side if they are on the lecture's screen. */
+export function layOutSlideText(content: SlideContent, area: PageRectangle, hasFormulas?: boolean): SlideTextBox[] {
+  const { paragraph, list, code, choices, answer, layout } = content
+  const columns: SlideContent[] = [
+    ...(paragraph || list?.length ? [{ paragraph, list }] : []),
+    ...(code ? [{ code }] : []),
+    ...(choices ? [{ choices, answer }] : []),
+  ]
+  if (layout !== 'columns' || columns.length < 2)
+    return [{ box: area, runs: formatSlideText(content, area, hasFormulas) }]
+  const available = area.width - COLUMN_GAP * (columns.length - 1)
+  const otherCount = columns.length - (code ? 1 : 0)
+  const wantedCodeWidth = code
+    ? estimateTextWidth('0', CODE_COLUMN_FONT_SIZE, 'code') * (countCodeColumns(code) + 1)
+    : 0
+  const codeWidth = Math.min(wantedCodeWidth, available - otherCount * MIN_COLUMN_WIDTH)
+  let x = area.x
+  return columns.map((column) => {
+    const box = { ...area, x, width: column.code ? codeWidth : (available - codeWidth) / otherCount }
+    x += box.width + COLUMN_GAP
+    return { box, runs: formatSlideText(column, box, hasFormulas) }
+  })
+}
+
 /** Returns the text of a slide as PowerPoint paragraphs, in the largest size that fits into `box`. */
-export function formatSlideText(
-  content: SlideContent,
-  box: PageRectangle,
-  hasFormulas?: boolean,
-): PptxGenJS.TextProps[] {
+function formatSlideText(content: SlideContent, box: PageRectangle, hasFormulas?: boolean): PptxGenJS.TextProps[] {
   const paragraphs = listParagraphs(content, hasFormulas)
   const gapOf = ({ isCode }: Paragraph) => (isCode ? 0 : PARAGRAPH_GAP)
   const heightAt = (size: number) =>
@@ -59,7 +91,10 @@ export function formatSlideText(
       const lines = wrapText(paragraph.parts.join(''), box.width - indent, size, Infinity, font)
       return size * (lines.length * LINE_HEIGHT + gapOf(paragraph))
     })
-  const fontSize = FONT_SIZES.find((size) => heightAt(size) <= box.height) ?? Math.min(...FONT_SIZES)
+  const wrapsCode = (size: number) =>
+    estimateTextWidth('0', size, 'code') * countCodeColumns(content.code ?? '') > box.width
+  const fits = (size: number) => heightAt(size) <= box.height && (size <= MIN_UNWRAPPED_CODE_SIZE || !wrapsCode(size))
+  const fontSize = FONT_SIZES.find(fits) ?? Math.min(...FONT_SIZES)
   return paragraphs.flatMap((paragraph) => {
     const runs = paragraph.parts.flatMap((text, i) => (text === '' ? [] : { text, bold: i % 2 === 1 }))
     const { bullet, ...font } = paragraph.style ?? {}

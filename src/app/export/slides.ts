@@ -23,7 +23,7 @@ import {
   SLIDE_LAYOUT_RECTANGLES,
   SLIDE_SIZE,
 } from './slideLayout.ts'
-import { formatSlideText } from './slideText.ts'
+import { layOutSlideText } from './slideText.ts'
 
 const POINTS_PER_INCH = 72
 const KEY_STEP_MASTER = 'Key step'
@@ -150,11 +150,10 @@ async function addBody(
   const addImage = (data: string, alt: string, box: PageRectangle) =>
     slide.addImage({ data, altText: stripControlCharacters(alt), ...toInches(box) })
   if (picture) addImage(toPngUrl(picture), altText, fitPictureOnSlide(picture, boxes.figure))
-  if (hasText) {
-    const runs = formatSlideText(content, boxes.text, hasFormulas)
+  for (const { box, runs } of hasText ? layOutSlideText(content, boxes.text, hasFormulas) : []) {
     const valign = picture ? 'middle' : 'top'
-    if (hasFormulas) await addTextWithFormulas(slide, runs, boxes.text, { valign })
-    else slide.addText(runs, { ...toInches(boxes.text), margin: 0, valign })
+    if (hasFormulas) await addTextWithFormulas(slide, runs, box, { valign })
+    else slide.addText(runs, { ...toInches(box), margin: 0, valign })
   }
   if (image) addImage(image.src, image.alt, fitPictureOnSlide(image, boxes.image))
 }

@@ -1,6 +1,7 @@
 import type { CSSProperties } from 'react'
 import type { TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
 import { groupNestedItems, isNestedItem } from '../../engine/lecture/nestedList.ts'
+import { countCodeColumns } from '../../engine/lecture/screenTextLayout.ts'
 import { splitBoldPhrases } from '../../narration/story/formulaMarkup.ts'
 import { TextWithFormulas, useHasFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import styles from './TextScreenPage.module.css'
@@ -20,7 +21,7 @@ export function ScreenBody({ body: { paragraph, list, code, image } }: { body: T
         </div>
       )}
       {code && (
-        <pre style={{ '--lines': code.split('\n').length } as CSSProperties}>
+        <pre style={{ '--lines': code.split('\n').length, '--columns': countCodeColumns(code) } as CSSProperties}>
           {/* An export draws each text node without its indentation, so each line gets its own element. */}
           {code.split('\n').map((line, i) => (
             <code key={i}>{line || ' '}</code>

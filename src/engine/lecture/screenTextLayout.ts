@@ -76,6 +76,15 @@ function measureProse({ paragraph, list = [] }: ScreenText, width: number): numb
   )
 }
 
+/** Returns the length of a program's longest line. */
+export const countCodeColumns = (code: string): number =>
+  Math.max(
+    ...code
+      .replaceAll('\t', '    ')
+      .split('\n')
+      .map(({ length }) => length),
+  )
+
 const measureCode = (code: string, width: number): number =>
   countLines(code, width - CODE_PADDING, 'code') * CODE_LINE_HEIGHT + CODE_PADDING
 

@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { countCodeColumns } from '../../../engine/lecture/screenTextLayout.ts'
 import { useCurrentLectureStopStore } from '../../../store/presentedStop.ts'
 import { findKeyStepOfScreen } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
@@ -8,6 +9,9 @@ import styles from './ActivityPanel.module.css'
 import { LectureTaskPanel } from './LectureTaskPanel.tsx'
 import { QuestionPanel } from './QuestionPanel.tsx'
 import { findQuestionOfScreen } from './questionState.ts'
+
+/** Longer lines of code get a wider panel. */
+const MAX_NARROW_CODE_COLUMNS = 24
 
 /** The text, question or task of a lecture's screen, beside its run or page. */
 export function ActivityPanel() {
@@ -25,6 +29,7 @@ export function ActivityPanel() {
     task: keyStep ? 'Task' : 'Text',
     problem: 'Text',
   }[kind]
+  const hasWideCode = stop?.kind === 'run' && countCodeColumns(part?.body?.code ?? '') > MAX_NARROW_CODE_COLUMNS
   const panel = useRef<HTMLElement>(null)
   // On a phone, the page scrolls together with the panel, and each new screen starts with its figure.
   // biome-ignore lint/correctness/useExhaustiveDependencies: scrolls whenever the screen changes
@@ -37,7 +42,7 @@ export function ActivityPanel() {
       className={styles.activity}
       aria-label={label}
       data-activity={question?.isAnswerScreen === false ? 'question' : keyStep ? 'task' : ''}
-      data-has-code={keyStep?.task.functions !== undefined}
+      data-has-code={keyStep?.task.functions !== undefined || hasWideCode}
     >
       <div>
         {part?.body && <ScreenContent part={part} isBesideFigure />}
