@@ -159,8 +159,8 @@ test('a shared link opens the overview, and an invalid file or link is refused w
   // This page exists, but it has no results that a headline could be checked against.
   await chooseLectureFile(page, withStops([{ title: 'A', page: 'raft/figure-8', beats: [{ at: '', claim: 'C' }] }]))
   await expect(common.errorNotices(page)).toContainText('sections[0].stops[0].page')
-  await chooseLectureFile(page, withStops(Array(201).fill({})))
-  await expect(common.errorNotices(page)).toContainText('201')
+  await chooseLectureFile(page, withStops(Array(1001).fill({})))
+  await expect(common.errorNotices(page)).toContainText(/1,?001/)
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(OWN_LECTURE.title)
   await setHash(other, `/lecture/~${compressForUrl(withStops([{ title: 5 }]))}`)
   await expect(common.errorNotices(other)).toContainText('sections[0].stops[0].title')

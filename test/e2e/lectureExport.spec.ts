@@ -6,7 +6,7 @@ import { strFromU8, unzipSync } from 'fflate'
 import { PDFDocument } from 'pdf-lib'
 import { PNG } from 'pngjs'
 import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
-import { exportedLecture, exporting } from './locators/exporting.ts'
+import { exportedLecture, exporting, OMITTED_DETAIL_TEXT } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { delayRequests, expect, open, test } from './support/fixtures.ts'
@@ -314,7 +314,7 @@ test('pictures show the answers, and the whole ring and table of an exercise', a
   const { parts } = (await PROBLEM_TYPES.find(({ id }) => id === 'chord-lookup').load())(7)
   expect(problem).not.toContain(`${parts[0].label}: `)
   expect(solution).toContain(`${parts[0].label}: `)
-  expect(exercise).not.toContain('does not fit')
+  expect(exercise).not.toContain(OMITTED_DETAIL_TEXT)
   expect(exercise).toContain('<circle')
   // Each node has a row, and the start of finger 6 appears only there.
   for (const node of nodes) expect(exercise).toContain(`>${(node + 64) % 128}<`)

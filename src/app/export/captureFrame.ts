@@ -2,7 +2,7 @@ import type { LectureDocument, LectureScreen } from '../../engine/lecture/lectur
 import { formatAppUrl, getInitialUrlOfCopy, startAppCopy } from '../routing/appCopy.ts'
 import type { CapturedScreen } from './captureScreen.ts'
 
-export interface CaptureOptions {
+interface CaptureOptions {
   /** Whether the picture leaves out the text, question or task beside the figure. */
   readonly omitsPanel?: boolean
   /** Whether the screen's question shows its answer. */

@@ -28,7 +28,10 @@ export async function readLectureBundle({ text, pdfs }: LectureBundle): Promise<
   if (!read.ok || listPdfFiles(read.lecture).length === 0) return read
   const errors = findMissingPdfs(read.lecture, pdfs)
   if (errors.length > 0) return { ok: false, errors }
-  const { namePdf, rememberPdf, storePdf } = await import('../pdf/pdfStorage.ts')
+  const [{ namePdf, rememberPdf }, { keepPdf }] = await Promise.all([
+    import('../pdf/pdfStorage.ts'),
+    import('./editor/keepPdf.ts'),
+  ])
   const names = new Map<string, string>()
   for (const [written, bytes] of pdfs) {
     if (!listPdfFiles(read.lecture).includes(written)) continue
@@ -36,7 +39,7 @@ export async function readLectureBundle({ text, pdfs }: LectureBundle): Promise<
     names.set(written, file)
     rememberPdf(file, bytes)
     // If the browser refuses, the user still has the file, and a reload says so.
-    await storePdf(file)
+    await keepPdf(file)
   }
   return { ...read, lecture: mapPdfPages(read.lecture, ({ file, page }) => ({ file: names.get(file) ?? file, page })) }
 }

@@ -34,6 +34,7 @@ export class PdfPageCopier {
   readonly #finder = new UsedResourceFinder()
   readonly #copies = new Map<PDFRef, PDFRef>()
   readonly #hiddenLayers: ReadonlySet<PDFObject | undefined>
+  #pageNumber = 0
 
   static async open(bytes: Uint8Array, target: PDFDocument): Promise<PdfPageCopier> {
     const options = { ignoreEncryption: true, updateMetadata: false, parseSpeed: ParseSpeeds.Fast }
@@ -69,6 +70,7 @@ export class PdfPageCopier {
   copyDrawing(number: number): { page: PDFPageLeaf; content: Uint8Array; resources: PDFDict } {
     const page = this.#source.getPages()[number - 1]?.node
     if (page === undefined) throw new Error(`the PDF has no page ${number}.`)
+    this.#pageNumber = number
     const content = decodeContentStreams(listPdfObjects(page.lookup(PDFName.Contents)))
     const resources = page.context.lookup(page.getInheritableAttribute(PDFName.Resources))
     return { page, content, resources: this.#copyResources(this.#finder.findInPage(content, resources)) }
@@ -89,10 +91,14 @@ export class PdfPageCopier {
     const object = this.#source.context.lookup(reference)
     const type = lookUpPdfEntry(object, 'Type')
     if (object === undefined || (type instanceof PDFName && OMITTED_TYPE.test(type.asString()))) return PDFNull
+    if (this.#hiddenLayers.has(object))
+      throw new Error(
+        `page ${this.#pageNumber} of the PDF has a hidden layer, which students could switch on. Skip that page, or export the PDF without hidden layers.`,
+      )
     const copy = this.#target.context.nextRef()
     this.#copies.set(reference, copy)
     this.#target.context.assign(copy, this.copyObject(object))
-    if (type === PDFName.of('OCG')) declareLayer(this.#target, copy, this.#hiddenLayers.has(object))
+    if (type === PDFName.of('OCG')) declareLayer(this.#target, copy)
     return copy
   }
 
@@ -142,11 +148,10 @@ function listHiddenLayers({ catalog }: PDFDocument): (PDFObject | undefined)[] {
   )
 }
 
-/** A viewer shows every layer that the catalog does not list as hidden. */
-function declareLayer({ catalog, context }: PDFDocument, layer: PDFRef, isHidden: boolean): void {
+/** The catalog must list every layer. */
+function declareLayer({ catalog, context }: PDFDocument, layer: PDFRef): void {
   const key = PDFName.of('OCProperties')
-  const properties = catalog.lookupMaybe(key, PDFDict) ?? context.obj({ OCGs: [], D: { OFF: [] } })
+  const properties = catalog.lookupMaybe(key, PDFDict) ?? context.obj({ OCGs: [], D: {} })
   catalog.set(key, properties)
   properties.lookup(PDFName.of('OCGs'), PDFArray).push(layer)
-  if (isHidden) properties.lookup(PDFName.of('D'), PDFDict).lookup(PDFName.of('OFF'), PDFArray).push(layer)
 }

@@ -13,6 +13,8 @@ import {
 /** A few compressed bytes can expand to gigabytes. The most detailed plots need a few megabytes. */
 const MAX_CONTENT_MB = 100
 const MAX_CONTENT_BYTES = MAX_CONTENT_MB * 2 ** 20
+/** pdf-lib allocates as many bytes as are requested, even for a tiny stream. */
+const CHUNK_BYTES = 2 ** 16
 const LINE_BREAK = Uint8Array.of(10)
 
 /** Returns the elements of an array, or else a list of the one object. */
@@ -27,10 +29,14 @@ export function decodeContentStreams(streams: readonly (PDFObject | undefined)[]
     if (!(stream instanceof PDFRawStream) || stream.contents.length === 0) continue
     // pdf-lib would ignore the predictor, and return wrong commands.
     if (hasPredictor(stream)) throw new Error('a page of the PDF has an unsupported compression. Export the PDF again.')
-    const part = decodePDFRawStream(stream).getBytes(MAX_CONTENT_BYTES + 1 - length) as Uint8Array
-    length += part.length
-    if (length > MAX_CONTENT_BYTES) throw new Error(`a page of the PDF has more than ${MAX_CONTENT_MB} MB of drawings.`)
-    parts.push(part, LINE_BREAK)
+    const decoded = decodePDFRawStream(stream)
+    for (let part = decoded.getBytes(CHUNK_BYTES); part.length > 0; part = decoded.getBytes(CHUNK_BYTES)) {
+      length += part.length
+      if (length > MAX_CONTENT_BYTES)
+        throw new Error(`a page of the PDF has more than ${MAX_CONTENT_MB} MB of drawings.`)
+      parts.push(Uint8Array.from(part))
+    }
+    parts.push(LINE_BREAK)
   }
   return mergeIntoTypedArray(...parts)
 }

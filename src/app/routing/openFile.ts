@@ -55,8 +55,19 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
   const lectureFile = isZipFileName(file)
     ? file
     : files.some(isPdfFile) && files.find(({ name }) => /\.json$/i.test(name))
-  if (lectureFile)
-    return openLecture(lectureFile, ({ readLectureFiles }) => readLectureFiles(lectureFile, files), isCurrent)
+  if (lectureFile) {
+    let used: readonly string[] = []
+    const read: LectureReader = async ({ readLectureFiles }) => {
+      const bundle = await readLectureFiles(lectureFile, files)
+      used = [...bundle.pdfs.keys()].filter((name) => bundle.text.includes(name))
+      return bundle
+    }
+    if (!(await openLecture(lectureFile, read, isCurrent))) return
+    return reportIgnoredFiles(
+      lectureFile,
+      files.filter((one) => one !== lectureFile && !used.includes(one.name)),
+    )
+  }
   if (files.every(isSlideFile)) {
     const loaded = await import('../lecture/editor/importPdf.ts').catch(() => undefined)
     if (loaded === undefined) return showError(['Check your connection, then try again.'])
@@ -70,7 +81,8 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     if ('refusal' in content) return showError([content.refusal])
     if ('path' in content) return isCurrent() ? navigateToPath(content.path) : undefined
     const { json: text, pdfs } = content
-    if (pdfs) return openLecture(file, async () => ({ text, pdfs: decodePdfs(JSON.parse(pdfs)) }), isCurrent)
+    if (pdfs)
+      return void (await openLecture(file, async () => ({ text, pdfs: decodePdfs(JSON.parse(pdfs)) }), isCurrent))
     return openFile(new File([text], file.name, { type: 'application/json' }), others, isCurrent)
   }
   let text: string
@@ -100,7 +112,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
       const errors = await (await import('../assignments/student/openHandIn.ts')).openHandIn(text, isCurrent)
       return errors.length > 0 && isCurrent() ? showError(errors) : undefined
     }
-    if (kind === 'lecture') return await openLecture(file, async () => ({ text, pdfs: new Map() }), isCurrent)
+    if (kind === 'lecture') return void (await openLecture(file, async () => ({ text, pdfs: new Map() }), isCurrent))
     const route = kind === 'history' ? await findPage((page) => page.urlStateForHistory?.(file.name, text)) : undefined
     parsed = route ?? (await (kind === 'text' ? createScenarioFromText(file.name, text) : readScenario(text)))
   } catch (error) {
@@ -125,16 +137,19 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     if (!isEdit && !(await openStoredScenario(prepared, isCurrent))) return
     await showScenarioWarnings(kind === 'scenario' ? text : undefined)
   }
+  reportIgnoredFiles(file, others)
+}
+
+function reportIgnoredFiles(file: File, others: readonly File[]): void {
   if (others.length === 0) return
   const skipped = namesOfItems(others).join(', ')
   showInfoNotice(`Opened ${file.name}`, [`You can open only one file at a time. These files were ignored: ${skipped}.`])
 }
 
-async function openLecture(
-  { name }: File,
-  read: (readers: typeof import('../lecture/lectureFiles.ts')) => Promise<LectureBundle>,
-  isCurrent: () => boolean,
-): Promise<void> {
+type LectureReader = (readers: typeof import('../lecture/lectureFiles.ts')) => Promise<LectureBundle>
+
+/** Returns whether the lecture was opened. */
+async function openLecture({ name }: File, read: LectureReader, isCurrent: () => boolean): Promise<boolean> {
   const loaded = await Promise.all([
     import('../lecture/lectureFiles.ts'),
     import('../lecture/routing/lectureRoute.ts'),
@@ -145,6 +160,7 @@ async function openLecture(
         .catch((error) => [thrownErrorMessage(error)])
     : ['Check your connection, then try again.']
   if (errors.length > 0 && isCurrent()) showErrorNotice(`Could not open ${name}`, errors, NOTICE_UNTIL_PAGE_CHANGES)
+  return errors.length === 0
 }
 
 /**

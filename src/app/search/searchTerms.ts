@@ -25,6 +25,7 @@ export function splitIntoWords(text: string): string[] {
     .replaceAll(/\p{M}|['’]/gu, '')
     .toLowerCase()
     .replaceAll(NUMBERED_ITEM, '$1$2')
+    .replaceAll(/\blook(?:s|ed|ing)(?= up\b)/g, 'look')
     .replaceAll(SPLIT_NAMES, '$1$2')
   const formulas = (plain.match(FORMULA) ?? []).flatMap(listTermsOfFormula)
   return [...formulas, ...(plain.replaceAll(FORMULA, ' ').match(WORD) ?? []).filter((word) => !FILLER_WORDS.has(word))]

@@ -1,19 +1,25 @@
 const NESTED_INDENT = '  '
-const INDENT_AND_BULLET = /^\s*(?:[-*•◦]\s+)?/
+const BULLET = /^[-*•◦]\s+/
 
 const measureIndent = (item: string): number => /^\s*/.exec(item.replaceAll('\t', '    '))?.[0].length ?? 0
 
 /**
  * Reads a list as people type it. An item is nested if it is indented further than the last item that is not nested.
- * In the result, a nested item starts with two spaces, and no item has a typed bullet such as "- ".
+ * In the result, a nested item starts with two spaces, and has no typed bullet such as "- ". The other items lose
+ * their bullets only if all have one, because the sign in "* matches any key" is a part of the text.
  */
 export function normalizeList(list: readonly string[]): string[] {
   let outerIndent = Number.POSITIVE_INFINITY
-  return list.map((item) => {
+  const items = list.map((item) => {
     const indent = measureIndent(item)
     outerIndent = Math.min(outerIndent, indent)
-    return (indent > outerIndent ? NESTED_INDENT : '') + item.replace(INDENT_AND_BULLET, '')
+    return { text: item.trimStart(), isNested: indent > outerIndent }
   })
+  const hasOuterBullets = items.length > 1 && items.every(({ text, isNested }) => isNested || BULLET.test(text))
+  return items.map(
+    ({ text, isNested }) =>
+      (isNested ? NESTED_INDENT : '') + (isNested || hasOuterBullets ? text.replace(BULLET, '') : text),
+  )
 }
 
 /** Whether an item of a normalized list is nested. */

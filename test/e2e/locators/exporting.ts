@@ -44,3 +44,6 @@ export const problemExport = {
 export const exportedLecture = {
   previous: button('Previous screen'),
 }
+
+/** A part of the remark with which a projected exercise leaves out its figure or rows. */
+export const OMITTED_DETAIL_TEXT = 'does not fit'

@@ -40,7 +40,7 @@ test('a page keeps its boxes, its inherited rotation and its transparency group'
   expect(page.node.get(PDFName.of('Group'))?.toString()).toContain('/Transparency')
 })
 
-test.each(['OFF', 'BaseState'])('a layer that %s hides stays hidden', async (method) => {
+test.each(['OFF', 'BaseState'])('a page with a layer that %s hides is refused', async (method) => {
   const deck = await PDFDocument.create()
   const { context } = deck
   const [Hidden, Visible, Unused] = ['Hidden', 'Visible', 'SECRET'].map((Name) =>
@@ -51,12 +51,11 @@ test.each(['OFF', 'BaseState'])('a layer that %s hides stays hidden', async (met
   const { node } = deck.addPage()
   node.set(PDFName.Resources, context.obj({ Properties: { Hidden, Visible, Unused } }))
   node.set(PDFName.Contents, context.register(context.stream('/OC /Hidden BDC EMC /OC /Visible BDC EMC')))
+  await expect(extractPages(await deck.save(), [1])).rejects.toThrow('hidden layer')
+  node.set(PDFName.Contents, context.register(context.stream('/OC /Visible BDC EMC')))
   const result = await extractPages(await deck.save(), [1])
   const properties = (await PDFDocument.load(result)).catalog.lookup(PDFName.of('OCProperties'), PDFDict)
-  const hidden = properties.lookup(PDFName.of('D'), PDFDict).lookup(PDFName.of('OFF'), PDFArray)
-  expect(properties.lookup(PDFName.of('OCGs'), PDFArray).size()).toBe(2)
-  expect(hidden.size()).toBe(1)
-  expect(hidden.lookup(0)?.toString()).toContain('/Hidden')
+  expect(properties.lookup(PDFName.of('OCGs'), PDFArray).size()).toBe(1)
   expect(await findMarkers(result)).toBeUndefined()
 })
 

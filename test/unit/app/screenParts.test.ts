@@ -93,3 +93,7 @@ test.for([
 ])('the typed list %j is read as %j', ([typed = [], expected]) => {
   expect(normalizeList(typed)).toEqual(expected)
 })
+
+test('a sign at the start of an item stays, unless every item has a bullet', () => {
+  expect(normalizeList(['* matches any key', 'A name'])).toEqual(['* matches any key', 'A name'])
+})

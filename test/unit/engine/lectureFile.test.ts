@@ -73,7 +73,7 @@ describe('an invalid lecture is refused with the path of the field', () => {
     ['deep nesting', `${'['.repeat(5000)}${']'.repeat(5000)}`, ''],
     ['a scenario', chordDocument([]), 'schema'],
     ['a newer version', { schema: 'clusterscope-lecture/2' }, 'schema'],
-    ['too many stops', lectureOf(Array(150).fill(0), Array(51).fill(0)), 'sections[1].stops'],
+    ['too many stops', lectureOf(Array(950).fill(0), Array(51).fill(0)), 'sections[1].stops'],
     ['too many key steps', lectureOf([stop({ beats: Array(101).fill(0) })]), `${first}.beats`],
     ['no key steps', lectureOf([stop({ beats: [] })]), `${first}.beats`],
     ['a misspelled field', lectureOf([stop({ optinal: true })]), `${first}.optinal`],

@@ -4,14 +4,13 @@ import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { isPresentationFile } from '../../../loading/fileNames.ts'
 import { requestPersistentStorage } from '../../../store/drafts/browserStorage.ts'
-import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice, useNotices } from '../../../store/notices.ts'
 import { mainView, setPresenterMode } from '../../../store/view.ts'
-import { deleteUnusedPdfs, storePdf } from '../../pdf/pdfStorage.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
-import { formatTitleOrUntitled, listLectureDrafts } from './draftList.ts'
+import { formatTitleOrUntitled } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
-import { readStoredDraft } from './draftStorage.ts'
 import { editDraft, startDraft, undoDraftEdit, useLectureEditor } from './editorStore.ts'
+import { keepPdf } from './keepPdf.ts'
 import { addStopToDraft } from './model/addStop.ts'
 import {
   createLectureDraft,
@@ -34,10 +33,8 @@ async function withDeck(chosen: File, otherFiles: readonly string[], use: (deck:
       )
     const deck = await readDeckFile(chosen, otherFiles)
     if (deck === undefined) return
-    const drafts = listLectureDrafts().map(({ id }) => readStoredDraft(id)?.fileText)
-    await deleteUnusedPdfs((file) => drafts.some((text) => text?.includes(file))).catch(() => undefined)
     requestPersistentStorage()
-    if (!(await storePdf(deck.file)))
+    if (!(await keepPdf(deck.file)))
       showErrorNotice('Could not save the PDF in this browser', [
         'The browser’s storage is full or blocked. Choose “Save file” to keep this lecture.',
       ])
@@ -86,22 +83,22 @@ export async function importPdfs(files: readonly File[]): Promise<void> {
   }
 }
 
-function describeReplacement({ addedCount, areAddedPagesSkipped, unplaced }: DeckReplacement): string[] {
-  const quote = (stop: { readonly title: string }) => `“${formatTitleOrUntitled(stop)}”`
-  const reason = 'A page that you had left out was not found, so new pages are skipped. Tick the pages to show.'
+const quote = (stop: { readonly title: string }): string => `“${formatTitleOrUntitled(stop)}”`
+
+/** Lists what the lecturer must check. The stops that lost their page come first, because a notice has few lines. */
+function listDoubts({ skippedCount, unplaced }: DeckReplacement): string[] {
+  const followed = unplaced.filter(({ followers }) => followers.length > 0)
+  const others = unplaced.filter(({ followers }) => followers.length === 0).map(({ page }) => quote(page))
   return [
-    `The PDF has ${addedCount === 0 ? 'no new page' : formatCount(addedCount, 'new page')}.`,
-    ...(areAddedPagesSkipped && addedCount > 0 ? [reason] : []),
-    ...unplaced.map(({ page, followers }) =>
-      [
-        `The page ${quote(page)} was not found.`,
-        hasNotes(page) ? 'It stays as a skipped page, because it has notes.' : '',
-        followers.length > 0 ? `Check the position of ${followers.map(quote).join(' and ')}.` : '',
-      ]
-        .filter(Boolean)
-        .join(' '),
+    skippedCount > 0 &&
+      `${formatCount(skippedCount, 'new page')} may belong to a page that you had left out. Such pages are skipped until you tick them.`,
+    ...followed.map(
+      ({ page, followers }) =>
+        `Check the position of ${followers.map(quote).join(' and ')}. The page ${quote(page)} was not found.`,
     ),
-  ]
+    others.length > 0 && `Not found in the new PDF: ${others.join(', ')}.`,
+    unplaced.some(({ page }) => hasNotes(page)) && 'The notes of a page that was not found are now in a skipped stop.',
+  ].filter((line) => line !== false)
 }
 
 /** Without the old PDF, only the titles in the outline can tell which page is which. */
@@ -126,7 +123,16 @@ export async function replacePdf(file: string, chosen: File): Promise<void> {
     const onlyTitles = { ...next, pages: next.pages.map(({ title }) => ({ title, lines: [title] })) }
     const replacement =
       old === 'missing' ? replaceDeck(draft, recallDeck(draft, file), onlyTitles) : replaceDeck(draft, old, next)
-    if (editDraft(() => replacement.draft))
-      showDraftNotice(`Replaced the PDF with ${chosen.name}`, describeReplacement(replacement), UNDO)
+    if (!editDraft(() => replacement.draft)) return
+    const { addedPages } = replacement
+    const news =
+      addedPages.length === 0
+        ? 'The PDF has no new page.'
+        : `The PDF has ${formatCount(addedPages.length, 'new page')}: page ${addedPages.join(', page ')}.`
+    showDraftNotice(`Replaced the PDF with ${chosen.name}`, [news], UNDO)
+    const doubts = listDoubts(replacement)
+    // This notice stays while the lecturer moves the stops.
+    if (doubts.length > 0)
+      showInfoNotice('Check these stops', doubts, { ...NOTICE_UNTIL_PAGE_CHANGES, isPersistent: true })
   })
 }

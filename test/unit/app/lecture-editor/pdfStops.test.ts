@@ -42,7 +42,7 @@ describe('replacing the PDF', () => {
     ['reordered pages', 'ABC', 'ArBCs', 'CAB', 'CsArB'],
     ['the lecturer’s own order', 'ABC', 'CsAB', 'ABCX', 'CsXAB'],
     ['a page that the lecturer has removed', 'ABC', 'AC', 'ABC', 'AC'],
-    ['a different PDF', 'AB', 'rAsB', 'XY', 'rXYs'],
+    ['a different PDF', 'AB', 'rAsB', 'XY', 'rXsY'],
   ])('%s', (_, before, outline, after, expected) => {
     expect(replace(before, outline, after).outline).toBe(expected)
   })
@@ -57,12 +57,13 @@ describe('replacing the PDF', () => {
 
   test('keeps the notes of a page that was not found', () => {
     const withNotes = (stop) => ({ ...stop, beats: [{ ...stop.beats[0], notes: 'Ask first' }] })
-    expect(replace('AB', 'AB', 'A', withNotes).outline).toBe('A(B)')
+    expect(replace('AB', 'AB', 'A', withNotes).outline).toMatch(/^A\(.+ 2\)$/)
   })
 
   test('never shows the rewritten version of a skipped page', () => {
     const skipB = (stop) => ({ ...stop, optional: stop.title === 'B' })
-    expect(replace('ABC', 'ABC', 'ABXC', skipB).outline).toBe('A(B)XC')
+    expect(replace('ABC', 'ABC', 'ABXC', skipB).outline).toBe('A(B)(X)C')
+    expect(replace('ABC', 'ABC', 'XABCY', skipB).outline).toBe('XA(B)CY')
     expect(replace('ABC', 'ABC', 'AXC', skipB).outline).toBe('A(X)C')
     expect(replace('ABC', 'AC', 'AXC').outline).toBe('A(X)C')
   })
@@ -71,6 +72,10 @@ describe('replacing the PDF', () => {
     const steps = ['Join ask', 'Join ask notify', 'Join ask notify move'].map((line) => [line])
     const matches = matchPages([...steps, ['one two three four']], [['New'], ...steps, ['one two three five']])
     expect(Object.fromEntries(matches)).toEqual({ 1: 2, 2: 3, 3: 4, 4: 5 })
+  })
+
+  test('finds an edited page in Chinese', () => {
+    expect(matchPages([['每个节点保存它的后继和前驱']], [['每个节点都保存它的后继和前驱']]).get(1)).toBe(1)
   })
 
   test('matches pages without text only if their number is the same', () => {
@@ -82,6 +87,7 @@ describe('replacing the PDF', () => {
       ]),
     )
     expect(matchPages([[], []], [[], [], []]).size).toBe(0)
+    expect(matchPages([[], ['a']], [[], ['a'], []]).get(1)).toBe(1)
   })
 })
 

@@ -1,6 +1,6 @@
 import { toScenarioKeyStep } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureSection, LectureStop } from '../../../../engine/lecture/lecture.ts'
-import type { LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { isQuestionKind, type LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
 import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
 import {
   type DraftItemId,
@@ -82,7 +82,9 @@ export const changeKindOfDraftKeyStep = (
 ): LectureDraft =>
   mapKeyStep(draft, id, (keyStep) => {
     const { points, body, originalClaim } = keyStep
-    return { id, points, ...toScenarioKeyStep(keyStep), body, originalClaim, ...fields } as DraftKeyStep
+    // The headline of a question replaces the question to the class, or the screen would ask two questions.
+    const question = isQuestionKind(fields.kind) ? undefined : keyStep.question
+    return { id, points, ...toScenarioKeyStep(keyStep), question, body, originalClaim, ...fields } as DraftKeyStep
   })
 
 /** Inserts a section after the section that contains the item `after`, or else at the end. */

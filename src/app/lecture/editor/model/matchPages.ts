@@ -6,11 +6,16 @@ const MIN_SIMILARITY = 0.5
 /** A page that has also moved needs more evidence. */
 const MIN_SIMILARITY_OF_MOVED_PAGE = 0.8
 
+/** Chinese and Japanese have no spaces between words. */
+const segmenter = new Intl.Segmenter('en', { granularity: 'word' })
+
 /** Leaves out a line such as "7 / 50", because page numbers change when a page is inserted. */
-const listWords = (lines: readonly string[]): Set<string> =>
-  new Set(
-    lines.filter((line) => /\p{L}/u.test(line)).flatMap((line) => line.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []),
-  )
+function listWords(lines: readonly string[]): Set<string> {
+  const segments = lines
+    .filter((line) => /\p{L}/u.test(line))
+    .flatMap((line) => [...segmenter.segment(line.toLowerCase())])
+  return new Set(segments.map(({ segment }) => segment).filter((word) => /[\p{L}\p{N}]/u.test(word)))
+}
 
 /** Words on most pages, such as those of a footer, would make any two pages with little text look the same. */
 function withoutCommonWords(pages: readonly Set<string>[]): Set<string>[] {
@@ -20,19 +25,13 @@ function withoutCommonWords(pages: readonly Set<string>[]): Set<string>[] {
   return pages.map((words) => new Set([...words].filter((word) => !isCommon(word))))
 }
 
-function measureSimilarities(before: PageTexts, after: PageTexts): number[][] {
-  const words = withoutCommonWords([...before, ...after].map(listWords))
-  const [oldPages, newPages] = [words.slice(0, before.length), words.slice(before.length)]
-  const countEmpty = (pages: readonly Set<string>[]) => pages.filter(({ size }) => size === 0).length
-  // Pages without text can be told apart only by their order, and only if none was added or removed.
-  const ofEmptyPages = countEmpty(oldPages) === countEmpty(newPages) ? MIN_SIMILARITY : 0
-  return oldPages.map((a) =>
-    newPages.map((b) => {
-      const shared = [...a].filter((word) => b.has(word)).length
-      return a.size + b.size === 0 ? ofEmptyPages : shared / (a.size + b.size - shared)
-    }),
-  )
+function measureSimilarity(a: ReadonlySet<string>, b: ReadonlySet<string>): number {
+  const shared = [...a].filter((word) => b.has(word)).length
+  return shared / Math.max(1, a.size + b.size - shared)
 }
+
+const listEmptyBetween = (pages: readonly ReadonlySet<string>[], start: number, end: number): number[] =>
+  pages.flatMap(({ size }, i) => (size === 0 && start < i && i < end ? i : []))
 
 /** Finds the most similar pairs that keep their order. This tells apart the steps of an animated slide. */
 function alignInOrder(similarities: readonly number[][], newCount: number): Map<number, number> {
@@ -57,7 +56,9 @@ function alignInOrder(similarities: readonly number[][], newCount: number): Map<
 
 /** Maps the number of each page of a PDF to its number in a new version. A page that was not found has no entry. */
 export function matchPages(before: PageTexts, after: PageTexts): Map<number, number> {
-  const similarities = measureSimilarities(before, after)
+  const words = withoutCommonWords([...before, ...after].map(listWords))
+  const [oldPages, newPages] = [words.slice(0, before.length), words.slice(before.length)]
+  const similarities = oldPages.map((a) => newPages.map((b) => measureSimilarity(a, b)))
   const pairs = new Map<number, number>()
   const taken = new Set<number>()
   const pair = (i: number, j: number) => {
@@ -75,5 +76,12 @@ export function matchPages(before: PageTexts, after: PageTexts): Map<number, num
     row.flatMap((similarity, j) => (similarity >= MIN_SIMILARITY_OF_MOVED_PAGE ? { i, j, similarity } : [])),
   )
   for (const { i, j } of moved.sort((a, b) => b.similarity - a.similarity)) pair(i, j)
+  // Pages without text can be told apart only by their order, and only if none was added or removed between two known pages.
+  const known: [number, number][] = [[-1, -1], ...[...pairs].sort(([a], [b]) => a - b), [before.length, after.length]]
+  for (const [k, [start, newStart]] of known.entries()) {
+    const [end, newEnd] = known[k + 1] ?? [start, newStart]
+    const [from, to] = [listEmptyBetween(oldPages, start, end), listEmptyBetween(newPages, newStart, newEnd)]
+    if (from.length === to.length) for (const [n, i] of from.entries()) pair(i, to[n] as number)
+  }
   return new Map([...pairs].map(([i, j]) => [i + 1, j + 1]))
 }

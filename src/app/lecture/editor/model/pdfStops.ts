@@ -23,9 +23,9 @@ export const createPageStops = (deck: Deck): DraftLectureStop[] => deck.pages.ma
 
 export interface DeckReplacement {
   readonly draft: LectureDraft
-  readonly addedCount: number
-  /** Whether the added pages are skipped, because one of them may be a page that the lecturer had left out. */
-  readonly areAddedPagesSkipped: boolean
+  readonly addedPages: readonly number[]
+  /** The number of added pages that are skipped, because they may belong to a page that the lecturer had left out. */
+  readonly skippedCount: number
   /** The pages that the new PDF does not have, each with the stops that followed it. */
   readonly unplaced: readonly { readonly page: DraftLectureStop; readonly followers: readonly DraftLectureStop[] }[]
 }
@@ -48,10 +48,45 @@ function groupByPage(stops: readonly DraftLectureStop[], file: string): StopGrou
 
 export const hasNotes = ({ beats }: DraftLectureStop): boolean => beats.some(({ notes }) => notes)
 
+/** The stop has no page, so the lecture no longer needs the old PDF. Its title must not quote a skipped page. */
+const createStopForNotes = ({ id, beats }: DraftLectureStop, page: number): DraftLectureStop => ({
+  id,
+  kind: 'text',
+  title: `Notes of the old page ${page}`,
+  optional: true,
+  beats,
+})
+
+/**
+ * Returns whether a new page may show what the lecturer had left out, such as one more step of a solution. That is
+ * possible if the page has the title of such a page or adjoins it, or if such a page was not found.
+ */
+function createSecrecyTest(
+  draft: LectureDraft,
+  old: Deck,
+  next: Deck,
+  matches: ReadonlyMap<number, number>,
+): (page: number) => boolean {
+  const shown = new Set(
+    listDraftStops(draft).map(({ pdf, optional }) => !optional && pdf?.file === old.file && pdf.page),
+  )
+  const leftOut = old.pages.map((_, i) => i + 1).filter((page) => !shown.has(page))
+  const known = [...matches.values()]
+  return (page) => {
+    const neighbors = [
+      Math.max(...known.filter((other) => other < page)),
+      Math.min(...known.filter((other) => other > page)),
+    ]
+    return leftOut.some((secret) => {
+      const moved = matches.get(secret)
+      return moved === undefined || neighbors.includes(moved) || titleOfPage(old, secret) === titleOfPage(next, page)
+    })
+  }
+}
+
 /**
  * Replaces a PDF by its new version. A page keeps its ID, its notes and the stops after it. The pages follow the order
- * of the new PDF, unless the lecturer has reordered them. A page that was not found stays only if it has notes, and is
- * then skipped.
+ * of the new PDF, unless the lecturer has reordered them.
  */
 export function replaceDeck(draft: LectureDraft, old: Deck, next: Deck): DeckReplacement {
   const matches = matchPages(
@@ -64,37 +99,45 @@ export function replaceDeck(draft: LectureDraft, old: Deck, next: Deck): DeckRep
   const isReordered = found.some(({ page = 0 }, i) => page < (found[i - 1]?.page ?? 0))
   const ordered = isReordered ? found : found.toSorted((a, b) => newPageOf(a) - newPageOf(b))
 
-  const shown = new Set(
-    listDraftStops(draft).map(({ pdf, optional }) => !optional && pdf?.file === old.file && pdf.page),
-  )
-  const areAddedPagesSkipped = old.pages.some((_, i) => !shown.has(i + 1) && !matches.has(i + 1))
+  const mayBeSecret = createSecrecyTest(draft, old, next, matches)
   const known = new Set(matches.values())
-  const addedPages = next.pages.map((_, i) => i + 1).filter((page) => !known.has(page))
+  const added = createPageStops(next).flatMap((stop, i) =>
+    known.has(i + 1) ? [] : { ...stop, ...(mayBeSecret(i + 1) && { optional: true }) },
+  )
   // A new page goes behind the nearest earlier page of the lecture, or else before the first page.
-  const findAnchor = (page: number) => Math.max(0, ...found.map(newPageOf).filter((other) => other < page))
-  const added = Map.groupBy(addedPages, findAnchor)
-  const takeAdded = (anchor: number): DraftLectureStop[] => {
-    const pages = added.get(anchor) ?? []
-    added.delete(anchor)
-    return pages.map((page) => ({ ...createPageStop(next, page), ...(areAddedPagesSkipped && { optional: true }) }))
-  }
+  const addedAfter = Map.groupBy(added, ({ pdf }) =>
+    Math.max(0, ...found.map(newPageOf).filter((other) => other < (pdf?.page ?? 0))),
+  )
+  const waiting = [...(addedAfter.get(0) ?? [])]
 
   function rebuild(slot: StopGroup): DraftLectureStop[] {
     const group = ordered[found.indexOf(slot)] ?? slot
     const { stop, followers } = group
     if (stop?.kind !== 'pdf') return followers
     const page = newPageOf(group)
-    if (page === 0) return [...takeAdded(0), ...(hasNotes(stop) ? [{ ...stop, optional: true }] : []), ...followers]
+    // A new page takes the position of a page that was not found, so the followers move as little as possible.
+    if (page === 0)
+      return [
+        ...waiting.splice(0, 1),
+        ...(hasNotes(stop) ? [createStopForNotes(stop, stop.pdf.page)] : []),
+        ...followers,
+      ]
     const title = stop.title === titleOfPage(old, stop.pdf.page) ? titleOfPage(next, page) : stop.title
-    return [...takeAdded(0), { ...stop, title, pdf: { file: next.file, page } }, ...followers, ...takeAdded(page)]
+    const earlier = waiting.splice(0, waiting.length, ...(addedAfter.get(page) ?? []))
+    addedAfter.delete(page)
+    return [...earlier, { ...stop, title, pdf: { file: next.file, page } }, ...followers]
   }
+  const rebuildSection = (groups: readonly StopGroup[] = []) => [
+    ...groups.flatMap(rebuild),
+    ...(groups.length > 1 ? waiting.splice(0) : []),
+  ]
   return {
     draft: {
       ...draft,
-      sections: draft.sections.map((section, i) => ({ ...section, stops: sections[i]?.flatMap(rebuild) ?? [] })),
+      sections: draft.sections.map((section, i) => ({ ...section, stops: rebuildSection(sections[i]) })),
     },
-    addedCount: addedPages.length,
-    areAddedPagesSkipped,
+    addedPages: added.flatMap(({ pdf }) => pdf?.page ?? []),
+    skippedCount: added.filter(({ optional }) => optional).length,
     unplaced: sections
       .flat()
       .flatMap((group) => (group.stop && !newPageOf(group) ? { page: group.stop, followers: group.followers } : [])),
