@@ -101,7 +101,8 @@ export default defineConfig({
       workbox: {
         // An open tab can keep only the files that are cached (see keep-open-tabs.js).
         globPatterns: ['**/*'],
-        maximumFileSizeToCacheInBytes: 8 * 1024 * 1024,
+        // The largest file is the single HTML file, which a test limits to this size.
+        maximumFileSizeToCacheInBytes: 15_000_000,
         // The plugin adds the manifest itself, no page loads the schemas, and a cached app needs no still picture.
         globIgnores: [
           'keep-open-tabs.js',
