@@ -9,6 +9,7 @@ import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage
 import { type KeyStepChange, updateDraftKeyStep } from './model/draftEdits.ts'
 import { formatDraftError } from './model/draftErrors.ts'
 import { type DraftChangeKind, keepEarlierVersions } from './model/earlierVersions.ts'
+import { type EditorTerms, getEditorTerms } from './model/editorTerms.ts'
 import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
 import { truncateOverlongFields } from './model/longTexts.ts'
 
@@ -53,6 +54,8 @@ const CLOSED: EditorState = {
 }
 
 export const useLectureEditor = create<EditorState>()(() => CLOSED)
+
+export const useEditorTerms = (): EditorTerms => useLectureEditor(({ draft }) => getEditorTerms(draft))
 
 /** Opens a stored draft with an empty undo history. */
 export function showDraft(draftId: string, draft: LectureDraft, isStored: boolean): void {
@@ -105,7 +108,10 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
       )
     : parsed.errors
   if (errors.length > 0) {
-    showErrorNotice('Could not make this change', errors.map(formatDraftError))
+    showErrorNotice(
+      'Could not make this change',
+      errors.map((error) => formatDraftError(error, getEditorTerms(changed))),
+    )
     return false
   }
   const isStillTyping = typedField !== undefined && typedField === options.typedField

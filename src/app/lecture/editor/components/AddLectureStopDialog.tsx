@@ -3,10 +3,12 @@ import { thrownErrorMessage } from '../../../../engine/text/errorMessage.ts'
 import { Dialog } from '../../../dialogs/Dialog.tsx'
 import { type AddableLectureStop, listAddableLectureStops } from '../builtInStops.ts'
 import { addStopAfterSelection } from '../editorActions.ts'
+import { useEditorTerms } from '../editorStore.ts'
 import styles from './EditorDialogs.module.css'
 
 /** Lets the user search for a built-in scenario or page, and adds it after the selected stop. */
 export function AddLectureStopDialog({ initialQuery, onClose }: { initialQuery: string; onClose(): void }) {
+  const { aStop } = useEditorTerms()
   const [choices, setChoices] = useState<readonly AddableLectureStop[]>()
   const [query, setQuery] = useState(initialQuery)
   const [status, setStatus] = useState<string>()
@@ -36,7 +38,7 @@ export function AddLectureStopDialog({ initialQuery, onClose }: { initialQuery: 
     if (matches?.[0] !== undefined) void add(matches[0])
   }
   return (
-    <Dialog title="Add a stop" className={styles.dialog} onClose={onClose}>
+    <Dialog title={`Add ${aStop}`} className={styles.dialog} onClose={onClose}>
       <form className={styles.body} onSubmit={addFirstMatch}>
         <input
           ref={search}

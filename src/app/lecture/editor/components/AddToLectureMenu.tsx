@@ -74,15 +74,18 @@ export function AddToLectureMenu({
           </AppMenuItem>
         )}
         <AppMenuItem hint="A built-in scenario or page" onSelect={() => setQuery('')}>
-          Stop…
+          {isAssignment ? 'Run or page…' : 'Stop…'}
         </AppMenuItem>
-        <AppMenuItem onSelect={addStop(NEW_TEXT_STOP)}>Text screen</AppMenuItem>
+        <AppMenuItem onSelect={addStop(NEW_TEXT_STOP)}>{isAssignment ? 'Text' : 'Text screen'}</AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_QUESTION_STOP)}>Question with choices</AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_PRACTICE_STOP)}>Practice problem</AppMenuItem>
         {!isAssignment && <AppMenuItem onSelect={() => setQuery('Live system:')}>Live system…</AppMenuItem>}
         {!isAssignment && <AppMenuItem onSelect={choosePdfToImport}>Pages of a PDF…</AppMenuItem>}
         <AppMenuSeparator />
-        <AppMenuItem hint="A group of stops with a title screen" onSelect={addSection}>
+        <AppMenuItem
+          hint={isAssignment ? 'A group of items' : 'A group of stops with a title screen'}
+          onSelect={addSection}
+        >
           Section
         </AppMenuItem>
       </AppMenu>

@@ -31,8 +31,8 @@ export function KeyStepAssertionList({
     editKeyStep(keyStep.id, { check })
   }
   const findWarning = () => {
-    if (error !== undefined) return `Could not run this stop. ${error}`
-    if (analysis && result === undefined) return `The run has no step “${keyStep.at}”. Remove this key step.`
+    if (error !== undefined) return `Could not compute the results. ${error}`
+    if (analysis && result === undefined) return `The run has no step “${keyStep.at}”. Remove this step.`
     return keyStep.check.some(isFailing) && 'A check fails, so the headline will not be projected. Untick that check.'
   }
   const warning = findWarning()

@@ -3,10 +3,11 @@ import { hasFigure, type StopFields } from '../../../../engine/lecture/lecture.t
 import { isItemKind, isQuestionKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
+import { capitalize } from '../../../../engine/text/plural.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from '../../../../ui/stage/figureViews.tsx'
 import { AssignmentItemFields } from '../../../assignments/teacher/AssignmentItemFields.tsx'
 import type { AssignmentProblems } from '../../../assignments/teacher/useAssignmentProblems.ts'
-import { editDraft, editKeyStep } from '../editorStore.ts'
+import { editDraft, editKeyStep, useEditorTerms } from '../editorStore.ts'
 import { updateDraftStop } from '../model/draftEdits.ts'
 import { MAX_HEADLINE_LENGTH } from '../model/headlineMarkup.ts'
 import type { DraftKeyStep, DraftLectureStop, DraftSection } from '../model/lectureDraft.ts'
@@ -39,6 +40,7 @@ interface Props extends LectureStopAnalysisState {
 
 export function KeyStepForm({ section, stop, keyStep, problems, analysis, error }: Props) {
   const { id, kind, show, in_flight } = keyStep
+  const terms = useEditorTerms()
   const editStop = (fields: Partial<StopFields>, typedField: string) =>
     editDraft((draft) => updateDraftStop(draft, stop.id, fields), { typedField })
 
@@ -47,16 +49,16 @@ export function KeyStepForm({ section, stop, keyStep, problems, analysis, error 
     <>
       <div className={styles.heading}>
         <h2>
-          Key step {stop.beats.indexOf(keyStep) + 1} of {stop.beats.length}
+          {capitalize(terms.keyStep)} {stop.beats.indexOf(keyStep) + 1} of {stop.beats.length}
         </h2>
-        <MoveAndRemoveButtons id={id} noun="key step" />
+        <MoveAndRemoveButtons id={id} noun={terms.keyStep} />
       </div>
       {/* The key resets the state of the fields, such as the selected words, for each key step. */}
       <Fragment key={id}>
         <LectureEditorTextField
           label="Title"
           isPlain
-          hint="for the whole stop"
+          hint={`for the whole ${terms.stop}`}
           value={stop.title}
           maxLength={LECTURE_LIMITS.title}
           onType={(title, field) => editStop({ title }, field)}
@@ -86,8 +88,8 @@ export function KeyStepForm({ section, stop, keyStep, problems, analysis, error 
           />
         )}
         <LectureEditorTextField
-          label="Speaker notes"
-          hint="never projected"
+          label={problems ? 'Your notes' : 'Speaker notes'}
+          hint={problems ? 'never shown to students' : 'never projected'}
           rows={4}
           value={keyStep.notes}
           maxLength={SCENARIO_LIMITS.text}
@@ -95,7 +97,7 @@ export function KeyStepForm({ section, stop, keyStep, problems, analysis, error 
         />
         {hasFigure(stop) && <KeyStepAssertionList keyStep={keyStep} analysis={analysis} error={error} />}
         {switches.length > 0 && (
-          <LectureEditorFieldGroup title="Show on this screen">
+          <LectureEditorFieldGroup title={`Show ${problems ? 'in' : 'on'} this ${terms.screen}`}>
             {switches.map(({ name, label, on }) => {
               const isOn = show?.[name] ?? on
               const toggle = () => editKeyStep(id, { show: { ...show, [name]: !isOn } })
@@ -112,9 +114,9 @@ export function KeyStepForm({ section, stop, keyStep, problems, analysis, error 
         )}
       </Fragment>
       <details className={styles.group}>
-        <summary>This stop on the overview page</summary>
+        <summary>This {terms.stop} on the overview page</summary>
         <LectureEditorTextField
-          label="Question that the stop answers"
+          label={`Question that the ${terms.stop} answers`}
           rows={2}
           value={stop.question}
           maxLength={LECTURE_LIMITS.title}

@@ -1,7 +1,7 @@
 import type { ScreenKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { showDraftNotice } from '../draftNotice.ts'
-import { editDraft, undoDraftEdit } from '../editorStore.ts'
+import { editDraft, undoDraftEdit, useEditorTerms } from '../editorStore.ts'
 import { changeKindOfDraftKeyStep, type FieldsOfScreenKind } from '../model/draftEdits.ts'
 import { type DraftKeyStep, type DraftSection, followsQuestion } from '../model/lectureDraft.ts'
 import { NEW_QUESTION_CHOICES } from '../model/newScreens.ts'
@@ -39,6 +39,7 @@ interface Props {
 
 /** Makes a key step a plain screen, a question, the answer to the question before it, or a task. */
 export function KeyStepKindControl({ section, keyStep, hasFigure }: Props) {
+  const { screen } = useEditorTerms()
   const { id, kind: current } = keyStep
   const isOffered: Record<ChoosableKind, boolean> = {
     plain: true,
@@ -56,7 +57,7 @@ export function KeyStepKindControl({ section, keyStep, hasFigure }: Props) {
   return (
     <div className={styles.kinds}>
       <SegmentedControl
-        label="Kind of screen"
+        label={`Kind of ${screen}`}
         options={Object.fromEntries(kinds.map((kind) => [kind, KINDS[kind].label]))}
         value={current}
         onChange={change}

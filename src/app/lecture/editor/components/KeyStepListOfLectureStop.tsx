@@ -2,10 +2,11 @@ import { Plus, TriangleAlert } from 'lucide-react'
 import { flushSync } from 'react-dom'
 import { isQuestionKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
+import { capitalize } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PlainHeadline } from '../../../../ui/formula/PlainHeadline.tsx'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
-import { editDraft } from '../editorStore.ts'
+import { editDraft, useEditorTerms } from '../editorStore.ts'
 import { describeKeyStepProblem } from '../model/describeKeyStepProblem.ts'
 import { insertDraftKeyStep } from '../model/draftEdits.ts'
 import {
@@ -27,29 +28,31 @@ interface Props {
 }
 
 export function KeyStepListOfLectureStop({ section, stop, current, analysis }: Props) {
+  const terms = useEditorTerms()
+  const title = `${capitalize(terms.keyStep)}s of this ${terms.stop}`
   const ids = idsOfItems(stop.beats)
   const addsAnswer = isQuestionKind(current.kind)
   // The new screen shows the same figure, so that a question can be followed by its answer.
   const addScreen = () => {
     const { at, check, show } = current
     const added = createDraftKeyStep({ at, claim: '', check, show, kind: addsAnswer ? 'answer' : 'plain' })
-    const options = { select: added.id, announcement: 'Added a screen.' }
+    const options = { select: added.id, announcement: `Added a ${terms.screen}.` }
     flushSync(() => editDraft((draft) => insertDraftKeyStep(draft, added, current.id), options))
     document.querySelector<HTMLElement>('[data-headline]')?.focus()
   }
   return (
     <>
       <div className={styles.heading}>
-        <h2>Key steps of this stop</h2>
+        <h2>{title}</h2>
         {hasEditableScreens(stop) && (
           <Button weight="quiet" onClick={addScreen}>
             <Plus size={16} />
-            {addsAnswer ? 'Add an answer screen' : 'Add a screen'}
+            {addsAnswer ? `Add an answer ${terms.screen}` : `Add a ${terms.screen}`}
           </Button>
         )}
-        <MoveAndRemoveButtons id={stop.id} noun="stop" showsNoun />
+        <MoveAndRemoveButtons id={stop.id} noun={terms.stop} showsNoun />
       </div>
-      <ol aria-label="Key steps of this stop">
+      <ol aria-label={title}>
         {stop.beats.map((keyStep, i) => {
           const { id } = keyStep
           const button = getSelectRowButtonProps(ids, id, current.id)
@@ -70,7 +73,7 @@ export function KeyStepListOfLectureStop({ section, stop, current, analysis }: P
               </button>
               <DragHandle
                 id={id}
-                name={`key step ${i + 1}`}
+                name={`${terms.keyStep} ${i + 1}`}
                 dropSelector="[data-key-step-row]"
                 tabIndex={button.tabIndex}
               />

@@ -8,7 +8,7 @@ import type { AssignmentProblems } from '../../../assignments/teacher/useAssignm
 import { LectureStopThumbnail } from '../../StopThumbnail.tsx'
 import { estimateLectureMinutes, MINUTES_PER_LECTURE_SCREEN } from '../../speaker/schedule.ts'
 import { formatTitleOrUntitled } from '../draftList.ts'
-import { editDraft } from '../editorStore.ts'
+import { editDraft, useEditorTerms } from '../editorStore.ts'
 import { listOutlineItems, setDraftSectionIncluded, updateDraftStop } from '../model/draftEdits.ts'
 import {
   type DraftItemId,
@@ -31,6 +31,7 @@ interface Props {
 
 /** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
 export function LectureEditorOutline({ draft, selected, problems }: Props) {
+  const title = `Sections and ${useEditorTerms().stop}s`
   const list = useRef<HTMLDivElement>(null)
   const items = draft.assignment && listAssignmentItems(draft)
   const ids = idsOfItems(listOutlineItems(draft))
@@ -43,7 +44,7 @@ export function LectureEditorOutline({ draft, selected, problems }: Props) {
     ...getSelectRowButtonProps(ids, id, selected),
   })
   return (
-    <section className={styles.outline} aria-label="Sections and stops">
+    <section className={styles.outline} aria-label={title}>
       <div className={styles.summary}>
         <LectureEditorTextField
           label={items ? 'Instructions for students' : 'Lecture summary'}
@@ -67,7 +68,7 @@ export function LectureEditorOutline({ draft, selected, problems }: Props) {
         )}
       </div>
       <div className={styles.heading}>
-        <h2>Sections and stops</h2>
+        <h2>{title}</h2>
         <AddToLectureMenu selected={selected} isAssignment={items !== undefined} />
       </div>
       <p id="outline-keys" hidden>
@@ -131,16 +132,17 @@ function LectureTotal({ draft }: { draft: LectureDraft }) {
 }
 
 function SectionCheckbox({ section, tabIndex }: { section: DraftSection; tabIndex: number }) {
+  const terms = useEditorTerms()
   const includedCount = section.stops.filter(({ optional }) => !optional).length
   const isPartial = includedCount > 0 && includedCount < section.stops.length
   return (
-    <label className={styles.include} title="Include or leave out all stops of this section">
+    <label className={styles.include} title={`Include or leave out all ${terms.stop}s of this section`}>
       <input
         ref={(input) => {
           if (input !== null) input.indeterminate = isPartial
         }}
         type="checkbox"
-        aria-label={`Include all stops of “${formatTitleOrUntitled(section)}”`}
+        aria-label={`Include all ${terms.stop}s of “${formatTitleOrUntitled(section)}”`}
         checked={includedCount > 0 && !isPartial}
         disabled={section.stops.length === 0}
         tabIndex={tabIndex}
@@ -161,13 +163,14 @@ interface StopRowProps {
 function describeStop({ optional, beats, pdf }: DraftLectureStop, items: StopRowProps['items']): string {
   if (pdf) return `Page ${pdf.page}${optional ? ' · Skipped' : ''}`
   if (optional) return 'Not included'
-  const screens = formatCount(beats.length, 'screen')
-  if (items === undefined) return `${screens} · ${beats.length * MINUTES_PER_LECTURE_SCREEN} min`
+  if (items === undefined)
+    return `${formatCount(beats.length, 'screen')} · ${beats.length * MINUTES_PER_LECTURE_SCREEN} min`
   const kinds = new Set(items.map(({ kind }) => ITEM_KIND_LABELS[kind]))
-  return `${[...kinds].join(', ') || screens} · ${formatTotalPoints(items)}`
+  return items.length === 0 ? 'No points' : `${[...kinds].join(', ')} · ${formatTotalPoints(items)}`
 }
 
 function StopRow({ stop, button, items, problems }: StopRowProps) {
+  const terms = useEditorTerms()
   const isRefused = problems.some(({ itemId }) => findById(items ?? [], itemId))
   const title = formatTitleOrUntitled(stop)
   const toggle = () => editDraft((draft) => updateDraftStop(draft, stop.id, { optional: !stop.optional || undefined }))
@@ -175,7 +178,12 @@ function StopRow({ stop, button, items, problems }: StopRowProps) {
     editDraft((draft) => updateDraftStop(draft, stop.id, { extended: !stop.extended || undefined }))
   return (
     <li className={styles.stop} data-item={stop.id} data-outline-row data-is-optional={stop.optional}>
-      <DragHandle id={stop.id} name={`stop “${title}”`} dropSelector="[data-outline-row]" tabIndex={button.tabIndex} />
+      <DragHandle
+        id={stop.id}
+        name={`${terms.stop} “${title}”`}
+        dropSelector="[data-outline-row]"
+        tabIndex={button.tabIndex}
+      />
       <label className={styles.include}>
         <input
           type="checkbox"

@@ -1,6 +1,7 @@
 import { Plus } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
 import { hasFigure, hasTitleScreen } from '../../../../engine/lecture/lecture.ts'
+import { capitalize } from '../../../../engine/text/plural.ts'
 import { EXERCISE_PAGES } from '../../../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
@@ -10,7 +11,7 @@ import { useAssignmentProblems } from '../../../assignments/teacher/useAssignmen
 import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
 import { useIsChoosingLectureStep } from '../choosingStep.ts'
 import { startChoosingLectureStep } from '../editorActions.ts'
-import { redoDraftEdit, undoDraftEdit, useLectureEditor } from '../editorStore.ts'
+import { redoDraftEdit, undoDraftEdit, useEditorTerms, useLectureEditor } from '../editorStore.ts'
 import { draftToLecture, type LectureDraft, listDraftStops, locateDraftItem } from '../model/lectureDraft.ts'
 import { truncateOverlongFields } from '../model/longTexts.ts'
 import { ensureOpenDraft } from '../openDraft.ts'
@@ -28,6 +29,7 @@ import { SuggestedLessons } from './SuggestedLessons.tsx'
 /** The page at `#/editor`: the outline, a preview of the selected screen, and a form for that screen. */
 export function LectureEditorPage() {
   const { draft, draftId, announcement } = useLectureEditor()
+  const terms = useEditorTerms()
   const [isBackFromChoosing] = useState(useIsChoosingLectureStep.getState)
   useEffect(() => {
     useIsChoosingLectureStep.setState(false)
@@ -41,7 +43,7 @@ export function LectureEditorPage() {
   }, [isBackFromChoosing])
   return (
     <main className={styles.page} tabIndex={-1} data-page="editor" data-ready="true">
-      <h1 className="visually-hidden">Lecture editor</h1>
+      <h1 className="visually-hidden">{capitalize(terms.draft)} editor</h1>
       <LectureEditorToolbar placement="page" />
       {draft && <EditorColumns key={draftId} draft={draft} />}
       <p className="visually-hidden" role="status">
@@ -66,6 +68,7 @@ function handleUndoKeys(event: KeyboardEvent): void {
 
 function EditorColumns({ draft }: { draft: LectureDraft }) {
   const { draftId, selected, isStored } = useLectureEditor()
+  const terms = useEditorTerms()
   const [showsDrafts, setShowsDrafts] = useState(false)
   const lecture = useMemo(() => truncateOverlongFields(draftToLecture(draft)).lecture, [draft])
   const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
@@ -76,7 +79,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
   return (
     <HasFormulasContext value={draft.formulas === true}>
       <LectureEditorOutline draft={draft} selected={(stop ?? section)?.id} problems={problems} />
-      <section className={styles.middle} aria-label="Preview and key steps">
+      <section className={styles.middle} aria-label={`Preview and ${terms.keyStep}s`}>
         <div className={styles.heading}>
           <h2>Preview</h2>
           {!draft.assignment && <span className={styles.subtitle}>as it will be projected</span>}
@@ -96,6 +99,8 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
               }
             />
           </div>
+        ) : draft.assignment ? (
+          <p className={styles.empty}>This assignment has no items yet. Choose “Add” for a question or a problem.</p>
         ) : (
           <div className={styles.empty}>
             <p>
@@ -120,7 +125,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
           </fieldset>
         )}
       </section>
-      <section className={styles.form} aria-label="Selected screen">
+      <section className={styles.form} aria-label={`Selected ${terms.screen}`}>
         <div className={styles.fields}>
           {stop?.kind === 'pdf' && keyStep ? (
             <PdfPageForm key={stop.id} stop={stop} keyStep={keyStep} />

@@ -6,6 +6,7 @@ import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { formatFieldPlace } from './draftErrors.ts'
+import { getEditorTerms } from './editorTerms.ts'
 import { MAX_HEADLINE_LENGTH } from './headlineMarkup.ts'
 
 const { title } = LECTURE_LIMITS
@@ -101,7 +102,7 @@ export function truncateOverlongFields(whole: LectureDocument): {
     if (text.length <= maxLength) return text
     longTexts[key] = text
     errors.push(
-      `${formatFieldPlace(path)}: ${formatWithSeparators(text.length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`,
+      `${formatFieldPlace(path, getEditorTerms(whole))}: ${formatWithSeparators(text.length)} characters, but the limit is ${formatWithSeparators(maxLength)}.`,
     )
     return text.slice(0, maxLength)
   })
