@@ -76,6 +76,8 @@ export function AllowedChallengeMoves({ allowed = [], how }: { allowed?: Scenari
 /** Describes how many moves the solution took, and whether fewer moves are enough. */
 function describeSolution({ moves, isSampleSolution }: ChallengeAttempt, { solution }: Scenario): string {
   const count = (moveCount: number) => (moveCount === 1 ? 'one move' : `${moveCount} moves`)
+  // The replay of a student's answer has the moves in its scenario.
+  if (moves.length === 0) return 'This run meets every goal.'
   if (isSampleSolution) return `This sample solution takes ${count(moves.length)}.`
   const solved = `Solved in ${count(moves.length)}`
   if (solution === undefined) return `${solved}.`

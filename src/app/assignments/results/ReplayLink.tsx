@@ -28,13 +28,17 @@ interface ReplayLinkProps {
   number: number
   student: GradedHandIn
   isExample?: boolean
+  /** Opens the run without its goals, so that the teacher can edit the student's functions. */
+  opensCode?: boolean
 }
 
 /** Opens the run of a student's attempt or problem. An answer that the grader refused has no run, and so no link. */
-export function ReplayLink({ assignment, item, number, student, isExample }: ReplayLinkProps) {
+export function ReplayLink({ assignment, item, number, student, isExample, opensCode }: ReplayLinkProps) {
   const { handIn } = student
-  const path = useAsyncValue(useCallback(() => findReplayPath(assignment, item, handIn), [assignment, item, handIn]))
-  const replayLabel = isExample ? 'Replay example' : 'Replay run'
+  const path = useAsyncValue(
+    useCallback(() => findReplayPath(assignment, item, handIn, !opensCode), [assignment, item, handIn, opensCode]),
+  )
+  const replayLabel = opensCode ? 'Try the code' : isExample ? 'Replay example' : 'Replay run'
   const label = { question: undefined, task: replayLabel, problem: 'Show worked run' }[item.kind]
   return (
     path &&

@@ -1,16 +1,13 @@
-import { findSeedOfAnswer } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { findById } from '../../../engine/text/collections.ts'
-import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
-import { formatProblemPath } from '../../practice/practiceRoute.ts'
+import { AnswerLinks } from './AnswerLinks.tsx'
 import type { ItemSummary } from './classSummary.ts'
 import { downloadFeedback } from './downloads.ts'
 import styles from './GradingPage.module.css'
 import { MarkedAnswer } from './MarkedAnswer.tsx'
-import { NewTabLink, ReplayLink } from './ReplayLink.tsx'
 import type { GradedHandIn } from './studentResults.ts'
 import { UndecidedBadge } from './UndecidedBadge.tsx'
 
@@ -46,8 +43,7 @@ export function StudentDialog({ assignment, items, student, onClose }: StudentDi
         <ol>
           {items.map(({ item, number }) => {
             const grade = findById(student.items, item.id)
-            const answer = getOwnPropertyValue(student.handIn.answers, item.id)
-            const { practice, title } = item.stop
+            const { title } = item.stop
             return (
               <li key={item.id} data-item={item.id}>
                 <div className={styles.toolbar}>
@@ -61,15 +57,7 @@ export function StudentDialog({ assignment, items, student, onClose }: StudentDi
                 <p className="muted-text">
                   <TextWithFormulas text={grade?.reason} />
                 </p>
-                {item.kind === 'problem' && practice && (
-                  <NewTabLink
-                    path={formatProblemPath(practice, findSeedOfAnswer(assignment.id, item, student.id, answer))}
-                    context={`item ${number}`}
-                  >
-                    Show problem
-                  </NewTabLink>
-                )}
-                <ReplayLink {...{ assignment, item, number, student }} />
+                <AnswerLinks {...{ assignment, item, number, student }} />
               </li>
             )
           })}

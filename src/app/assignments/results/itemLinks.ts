@@ -1,10 +1,12 @@
 import { loadProblemGenerator } from '../../../assignments/gradeProblem.ts'
+import { evaluateAttempt } from '../../../assignments/gradeTask.ts'
 import { type AssignmentItem, findSeedOfAnswer, hasPersonalNumbers } from '../../../assignments/items.ts'
 import { createModelTaskAnswer } from '../../../assignments/modelAnswers.ts'
 import { createTaskAttempt } from '../../../assignments/taskAttempt.ts'
 import type { TaskSetup } from '../../../assignments/taskSetup.ts'
 import type { HandIn, TaskAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import type { TaskGoalVerdict } from '../../../engine/lecture/task.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { fillInSubjectsOfStop } from '../../../loading/fillInSubjects.ts'
 import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswers } from '../../../problems/marking.ts'
@@ -17,15 +19,22 @@ import { getTaskSetup } from '../getTaskSetup.ts'
 const MAX_TITLE_LENGTH = 120
 
 /** Rejects if the grader refuses the answer. A run with moves opens at the step where the task starts. */
-async function findPathOfAttempt(setup: TaskSetup, answer: unknown, author: string): Promise<string | undefined> {
+async function findPathOfAttempt(
+  setup: TaskSetup,
+  answer: unknown,
+  author: string,
+  hasGoals: boolean,
+): Promise<string | undefined> {
   const { scenario, at } = await createTaskAttempt(setup, answer)
   const { page, title } = setup.item.stop
   if (scenario === undefined) return `/${page}${at && `/${at}`}`
   // A challenge carries its own solution, which must not get into a URL.
   const { solution: _solution, hints: _hints, beats: _keySteps, ...run } = scenario
+  const parts = (setup.task.goals ?? []).map(({ misses: _misses, ...condition }) => condition)
+  const goal = hasGoals && parts.length > 0 ? { says: title, parts } : undefined
   return formatLink({
     source: { builtIn: undefined },
-    scenario: { ...run, title: `${author}: ${title}`.slice(0, MAX_TITLE_LENGTH).toWellFormed() },
+    scenario: { ...run, goal, title: `${author}: ${title}`.slice(0, MAX_TITLE_LENGTH).toWellFormed() },
     tree: { branches: [] },
     branch: 0,
     cursor: scenario.actions.length === setup.scenario?.actions.length ? 0 : setup.step,
@@ -50,11 +59,15 @@ const generateProblem = async (
   answer?: unknown,
 ) => (await loadProblemGenerator(item))(findSeedOfAnswer(id, item, student, answer))
 
-/** Returns the URL path of a student's attempt at a task, or of the run of the student's own problem. */
+/**
+ * Returns the URL path of a student's attempt at a task, or of the run of the student's own problem. A run with goals
+ * cannot be edited.
+ */
 export async function findReplayPath(
   assignment: LectureDocument,
   item: AssignmentItem,
   { student, answers }: HandIn,
+  hasGoals = true,
 ): Promise<string | undefined> {
   const answer = getOwnPropertyValue(answers, item.id)
   if (answer === undefined) return undefined
@@ -62,7 +75,7 @@ export async function findReplayPath(
     case 'question':
       return undefined
     case 'task':
-      return findPathOfAttempt(await getTaskSetup(item), answer, student)
+      return findPathOfAttempt(await getTaskSetup(item), answer, student, hasGoals)
     case 'problem': {
       const problem = await generateProblem(assignment, item, student, answer)
       const { seed, entries } = fieldsOf(answer)
@@ -70,6 +83,13 @@ export async function findReplayPath(
       return findPathOfProblemRun(problem, isOwn ? entries.map(String) : [])
     }
   }
+}
+
+/** Evaluates the goals of a task on a page, whose replay has no panel for them. Empty for any other item. */
+export async function evaluateGoalsOnPage(item: AssignmentItem, { answers }: HandIn): Promise<TaskGoalVerdict[]> {
+  if (item.kind !== 'task' || item.stop.scenario !== undefined) return []
+  const setup = await getTaskSetup(item)
+  return evaluateAttempt(setup, await createTaskAttempt(setup, getOwnPropertyValue(answers, item.id)))
 }
 
 /** Returns an item's correct answer in a few words, and for a problem the URL path of its run. */

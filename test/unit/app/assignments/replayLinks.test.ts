@@ -2,8 +2,10 @@ import { expect, test } from 'vitest'
 import { findReplayPath } from '../../../../src/app/assignments/results/itemLinks.ts'
 import { listAssignmentItems } from '../../../../src/assignments/items.ts'
 import { createModelHandIn } from '../../../../src/assignments/modelAnswers.ts'
+import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { decompressFromUrl } from '../../../../src/store/url/urlCompression.ts'
 import { createAssignment, LOADING } from '../../../support/grading.ts'
+import { publicLecture } from '../../../support/lectures.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 
 test('the link to a student’s run of a challenge holds neither its solution nor its hints', async () => {
@@ -16,4 +18,16 @@ test('the link to a student’s run of a challenge holds neither its solution no
   const linked = JSON.stringify(decompressFromUrl(/~([^/]*)/.exec(path ?? '')?.[1] ?? '', 1e6))
   expect(linked).toContain('"s1: Challenge"')
   expect(linked).not.toMatch(/"(?:solution|hints)":/)
+})
+
+test('the replay of a task that is no challenge shows the task’s goals', async () => {
+  const assignment = await publicLecture('assignment-quorums')
+  const handIn = await createModelHandIn(assignment, 's1', LOADING)
+  const item = listAssignmentItems(assignment).find(({ kind }) => kind === 'task')
+  const path = await findReplayPath(assignment, item, handIn)
+  const { value } = decompressFromUrl(/~([^/]*)/.exec(path ?? '')?.[1] ?? '', 1e6) as { value: { scenario: Scenario } }
+  expect(item.keyStep.task.goals).not.toHaveLength(0)
+  expect(value.scenario.goal?.parts).toEqual(
+    item.keyStep.task.goals.map(({ says, check, ever }) => ({ says, check, ever })),
+  )
 })

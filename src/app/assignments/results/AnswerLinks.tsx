@@ -1,0 +1,46 @@
+import { useCallback } from 'react'
+import { type AssignmentItem, findSeedOfAnswer } from '../../../assignments/items.ts'
+import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { getOwnPropertyValue } from '../../../protocols/collections.ts'
+import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
+import { formatProblemPath } from '../../practice/practiceRoute.ts'
+import { evaluateGoalsOnPage } from './itemLinks.ts'
+import { NewTabLink, ReplayLink } from './ReplayLink.tsx'
+import type { GradedHandIn } from './studentResults.ts'
+import { useAsyncValue } from './useAsyncValue.ts'
+
+interface AnswerLinksProps {
+  assignment: LectureDocument
+  item: AssignmentItem
+  number: number
+  student: GradedHandIn
+}
+
+/** Leads to the problem and the run behind one student's answer. */
+export function AnswerLinks(props: AnswerLinksProps) {
+  const { assignment, item, number, student } = props
+  const { handIn } = student
+  const goals = useAsyncValue(useCallback(() => evaluateGoalsOnPage(item, handIn), [item, handIn]))
+  const answer = getOwnPropertyValue(handIn.answers, item.id)
+  const { practice } = item.stop
+  return (
+    <>
+      {goals?.map(({ says, met }) => (
+        <p key={says}>
+          {met ? '✓ Goal met: ' : '✕ Goal not met: '}
+          <TextWithFormulas text={says} />
+        </p>
+      ))}
+      {item.kind === 'problem' && practice && (
+        <NewTabLink
+          path={formatProblemPath(practice, findSeedOfAnswer(assignment.id, item, student.id, answer))}
+          context={`item ${number}`}
+        >
+          Show problem
+        </NewTabLink>
+      )}
+      <ReplayLink {...props} />
+      {item.kind === 'task' && item.keyStep.task.functions && <ReplayLink {...props} opensCode />}
+    </>
+  )
+}
