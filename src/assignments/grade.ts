@@ -17,8 +17,8 @@ import { listHiddenInputWarnings } from './hiddenInputs.ts'
 import {
   type AssignmentItem,
   findSeedOfAnswer,
-  getSeedOfProblem,
   hasPersonalNumbers,
+  isPersonalSeed,
   listAssignmentItems,
 } from './items.ts'
 import { type ReceivedFile, receiveFile } from './receiveFiles.ts'
@@ -134,7 +134,7 @@ async function createAnswerGrader(
       return (answer, student) => {
         const seed = findSeedOfAnswer(assignment.id, item, student, answer)
         const problem = getLatestProblem(String(seed), () => generate(seed))
-        const isPersonal = hasPersonalNumbers(item) || seed === getSeedOfProblem(assignment.id, item, student, '')
+        const isPersonal = hasPersonalNumbers(item) || isPersonalSeed(assignment.id, item, student, seed)
         return gradeProblemAnswer(problem, answer, isPersonal)
       }
     }

@@ -1,6 +1,7 @@
-import { findById } from '../engine/text/collections.ts'
+import { findOwnProblem } from '../engine/lecture/lectureKeyStep.ts'
 import { fieldsOf } from '../engine/text/fields.ts'
 import { isEmptyEntry } from '../problems/entries.ts'
+import { loadProblemOfScreen } from '../problems/loadProblemOfScreen.ts'
 import {
   formatStudentAnswer,
   type GradedAnswerPart,
@@ -8,14 +9,13 @@ import {
   parseStudentAnswers,
 } from '../problems/marking.ts'
 import { MAX_ENTRY_LENGTH, parseStudentAnswer } from '../problems/parseEntry.ts'
-import type { PracticeProblem, ProblemPart, ProblemType } from '../problems/problem.ts'
-import { PROBLEM_TYPES } from '../problems/problemTypes.ts'
+import type { PracticeProblem, ProblemPart } from '../problems/problem.ts'
 import type { AnswerVerdict } from './grades.ts'
 import type { AssignmentItem } from './items.ts'
 import { DAMAGED_ANSWER_TEXT } from './taskSetup.ts'
 
-export const loadProblemGenerator = ({ stop }: AssignmentItem) =>
-  (findById(PROBLEM_TYPES, stop.practice) as ProblemType).load()
+export const loadProblemGenerator = ({ stop, keyStep }: AssignmentItem) =>
+  loadProblemOfScreen(stop.practice ?? '', findOwnProblem(keyStep))
 
 const isText = (entry: unknown): entry is string => typeof entry === 'string'
 

@@ -1,5 +1,6 @@
 import type { LectureDocument, LectureScreen, LectureStop } from '../engine/lecture/lecture.ts'
-import { type ItemKind, isItemKind, type LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
+import { findOwnProblem, type ItemKind, isItemKind, type LectureKeyStep } from '../engine/lecture/lectureKeyStep.ts'
+import { getSeedOfOwnProblem } from '../engine/lecture/ownProblem.ts'
 import { fieldsOf } from '../engine/text/fields.ts'
 import { fnv1aHash } from '../engine/text/fnv1aHash.ts'
 
@@ -36,7 +37,7 @@ const PERSONAL_SEED_COUNT = 999_999
 
 /** Whether the numbers of a problem follow from the student's ID. */
 export const hasPersonalNumbers = ({ kind, keyStep }: AssignmentItem): boolean =>
-  kind === 'problem' && keyStep.at === ''
+  kind === 'problem' && keyStep.at === '' && keyStep.own_problem === undefined
 
 /** Returns the seed of a student's problem. Stored hand-ins depend on the result, so this rule must never change. */
 export function getSeedOfProblem(
@@ -45,9 +46,15 @@ export function getSeedOfProblem(
   studentId: string,
   at = item.keyStep.at,
 ): number {
+  const own = findOwnProblem(item.keyStep)
+  if (own) return getSeedOfOwnProblem(item.stop.practice ?? '', own)
   if (at !== '') return Number(at)
   return 1 + (fnv1aHash(`${assignmentId}/${item.id}/${normalizeStudentId(studentId)}`) % PERSONAL_SEED_COUNT)
 }
+
+/** Whether a seed is the one that follows from the student's ID, in this or an earlier version of the item. */
+export const isPersonalSeed = (assignmentId: string, item: AssignmentItem, studentId: string, seed: number): boolean =>
+  findOwnProblem(item.keyStep) === undefined && seed === getSeedOfProblem(assignmentId, item, studentId, '')
 
 /** Returns the seed of the problem that an untrusted answer belongs to, or the current seed if no version had it. */
 export function findSeedOfAnswer(

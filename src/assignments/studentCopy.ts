@@ -86,8 +86,9 @@ function copyKeyStep(keyStep: LectureKeyStep, scenario: Scenario | undefined, ha
   }
   switch (keyStep.kind) {
     case 'plain':
-    case 'problem':
       return common
+    case 'problem':
+      return { ...common, ...pick(keyStep, 'own_problem') }
     case 'question':
       return { ...common, choices: keyStep.choices.map(copyChoice) }
     case 'task':

@@ -38,6 +38,8 @@ export function findKeyStepErrors(
       [pdf && i > 0, '', 'a page of a PDF has only one key step'],
       [pdf && (at || keyStep.claim || body || choices || answer), '', 'a page of a PDF has only speaker notes'],
       [practice && body, 'body', 'a practice problem cannot have a body'],
+      [keyStep.own_problem && !practice, 'own_problem', 'only a practice problem has its own values'],
+      [keyStep.own_problem && at, 'at', 'a problem with its own values has no seed'],
       [text && at, 'at', 'a text screen has no step to show'],
       [practice && at && !/^\d{1,15}$/.test(at), 'at', 'expected the seed of a problem, such as "4821"'],
       [!hasFigure && check.length > 0, 'check', 'only a run or a page has results to check'],

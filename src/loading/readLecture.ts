@@ -2,6 +2,7 @@ import type { AssignmentSettings, LectureDocument, LectureStop } from '../engine
 import { type LectureStopWithOptionalId, listWrittenIds, withLectureIds } from '../engine/lecture/lectureIds.ts'
 import { PDF_PAGE_SCREEN } from '../engine/lecture/lecturePdfs.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
+import type { OwnProblem } from '../engine/lecture/ownProblem.ts'
 import { parseLectureJson, validateLectureDocument } from '../engine/lecture/parseLectureFile.ts'
 import {
   createExpectedGotError,
@@ -13,6 +14,7 @@ import { duplicateFieldWarnings } from '../engine/scenario/duplicateFields.ts'
 import type { Scenario, ScenarioKeyStep } from '../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
+import type { ParsedInput } from '../engine/text/parsedInput.ts'
 import { upgradeLectureDocument } from '../upgrade/upgradeDocument.ts'
 import { upgradeLectureStop } from '../upgrade/upgradeFile.ts'
 import { decodeText } from './decodeText.ts'
@@ -29,6 +31,8 @@ export interface ContentAvailableToLectures {
   /** The pages whose headlines can be checked, as `LAB/PAGE`. */
   readonly pages: readonly string[]
   readonly problemTypes: readonly string[]
+  /** Solves a problem with own values. Without this function, the values are not checked. */
+  loadOwnProblem?(type: string, own: OwnProblem): Promise<ParsedInput<unknown>>
   loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[] | undefined>
   /**
    * Returns a scenario of the lecture, ready to run. It is omitted for a built-in lecture, which needs no upgrade.
@@ -130,7 +134,12 @@ async function readStop(
   if (text) return withKeySteps({}, beats)
   if (pdf) return withKeySteps({}, beats ?? [PDF_PAGE_SCREEN])
   if (practice !== undefined) {
-    if (catalog.problemTypes.includes(practice)) return withKeySteps({}, beats ?? [DEFAULT_PRACTICE_SCREEN])
+    const ownErrors = await findOwnProblemErrors(practice, stop, path, catalog)
+    if (ownErrors.length > 0) return ownErrors
+    // Some types have no generated problems.
+    const needsGenerator = beats?.some(({ own_problem }) => own_problem === undefined) ?? true
+    if (!needsGenerator || catalog.problemTypes.includes(practice))
+      return withKeySteps({}, beats ?? [DEFAULT_PRACTICE_SCREEN])
     return [createExpectedGotError(`${path}.practice`, 'a type of practice problem', practice, catalog.problemTypes)]
   }
   if (page !== undefined) {
@@ -146,6 +155,20 @@ async function readStop(
   const read = await readScenario(JSON.stringify(scenario))
   if (read.ok) return withKeySteps({ scenario: read.scenario }, beats ?? read.scenario.beats)
   return inScenarioOfStop(path, read.errors)
+}
+
+async function findOwnProblemErrors(
+  type: string,
+  { beats = [] }: FileStop,
+  path: string,
+  { loadOwnProblem }: ContentAvailableToLectures,
+): Promise<ValidationError[]> {
+  const results = await Promise.all(
+    beats.map(async ({ own_problem }) => own_problem && loadOwnProblem?.(type, own_problem)),
+  )
+  return results.flatMap((result, i) =>
+    result?.ok === false ? [{ path: `${path}.beats[${i}].own_problem`, text: result.error }] : [],
+  )
 }
 
 const DEFAULT_PRACTICE_SCREEN: ScenarioKeyStep = { at: '', claim: 'Now solve a problem on your own.', check: [] }

@@ -71,6 +71,8 @@ export interface ProblemPart {
 export interface PracticeProblem {
   readonly type: string
   readonly seed: number
+  /** Whether a teacher has typed the given values. The seed is then only a hash of those values. */
+  readonly hasOwnValues?: true
   /** The task in one sentence. `[42]` draws node 42, as in the headline of a key step. */
   readonly headline: string
   /** The conventions that make the answer unique, such as how fingers are numbered, and the rule that solves it. */
@@ -79,6 +81,8 @@ export interface PracticeProblem {
   readonly hints?: readonly string[]
   /** The whole problem as plain text, including all given values, so that it can be solved without the figure. */
   readonly prompt: string
+  /** The sentences of `prompt` that state the given values. A reworded task follows them. */
+  readonly givenText?: string
   /** A program that the student must read. `prompt` contains it too. The page and the exports show it as code. */
   readonly code?: string
   /**

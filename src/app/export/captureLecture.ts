@@ -77,7 +77,7 @@ async function captureSlides(
   const headline = changeOutsideFormulas(keyStep.claim, lecture.formulas, (text) =>
     sentenceToText(parseKeyStepHeadline(text, [])),
   )
-  const practice = stop?.kind === 'practice' ? await createPracticeSlide(stop.practice, keyStep.at) : undefined
+  const practice = stop?.kind === 'practice' ? await createPracticeSlide(stop.practice, keyStep) : undefined
 
   async function createSlide(content: SlideContent | undefined, isAnswer: boolean): Promise<SlideBody> {
     const practiceSlide = practice && { headline, ...(isAnswer ? practice.answerFigure : practice.figure) }

@@ -1,10 +1,11 @@
+import { findOwnProblem, type LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { stripHeadlineMarkup } from '../../narration/story/keyStepClaims.ts'
 import { formatFigureSvg } from '../../problems/export/figureSvg.ts'
 import { drawProblemSolution } from '../../problems/export/problemHtml.ts'
 import { formatCorrectAnswerAsInputText, formatLabeledValue } from '../../problems/export/typedAnswers.ts'
 import type { ProblemFigure } from '../../problems/figure.ts'
 import { withoutProblemHints } from '../../problems/hints.ts'
-import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
+import { loadProblemOfScreen } from '../../problems/loadProblemOfScreen.ts'
 import { findSeedToContinue } from '../practice/practiceStore.ts'
 import type { SlideContent } from './slideContent.ts'
 import type { SvgImage } from './stageImage.ts'
@@ -20,11 +21,10 @@ interface PracticeSlide {
   readonly answerFigure: DescribedFigure
 }
 
-/** Returns the text and the figures of a practice problem and of its solution. `seed` is as in a key step's `at`. */
-export async function createPracticeSlide(typeId: string, seed: string): Promise<PracticeSlide> {
-  const generate = await PROBLEM_TYPES.find(({ id }) => id === typeId)?.load()
-  if (generate === undefined) throw new Error(`there is no problem type named “${typeId}”.`)
-  const problem = withoutProblemHints(generate(seed ? Number(seed) : findSeedToContinue(typeId)))
+/** Returns the text and the figures of a practice problem and of its solution. */
+export async function createPracticeSlide(typeId: string, keyStep: LectureKeyStep): Promise<PracticeSlide> {
+  const generate = await loadProblemOfScreen(typeId, findOwnProblem(keyStep))
+  const problem = withoutProblemHints(generate(keyStep.at ? Number(keyStep.at) : findSeedToContinue(typeId)))
   const { rules, code, partsTitle, parts } = problem
   const draw = (figure: ProblemFigure) => ({
     picture: { svg: formatFigureSvg(figure), width: figure.width, height: figure.height },

@@ -9,6 +9,7 @@ import { idsOfItems, namesOfItems } from '../../engine/text/collections.ts'
 import { LABS } from '../../labs/registry.ts'
 import { type LectureReadResult, readLecture } from '../../loading/readLecture.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/resultCalculators.ts'
+import { loadOwnProblem } from '../../problems/loadProblemOfScreen.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 import { showInfoNotice } from '../../store/notices.ts'
@@ -24,6 +25,7 @@ export async function parseLectureFileText(text: string, { isBuiltIn = false } =
     scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...namesOfItems(scenarios), blankScenario]),
     pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
     problemTypes: idsOfItems(PROBLEM_TYPES),
+    loadOwnProblem,
     loadKeySteps,
     ...(!isBuiltIn && { loadScenario: loadScenarioOfLectureStop }),
   })

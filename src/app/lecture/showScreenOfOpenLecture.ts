@@ -1,4 +1,6 @@
 import type { LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
+import { findOwnProblem } from '../../engine/lecture/lectureKeyStep.ts'
+import type { OwnProblem } from '../../engine/lecture/ownProblem.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
@@ -15,6 +17,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, showPageInMainView } from '../../store/view.ts'
 import { findItemOfScreen } from '../assignments/student/currentItem.ts'
+import { formatOwnProblemSegment } from '../practice/practiceRoute.ts'
 import { showConversionNotices } from '../routing/conversionNotices.ts'
 import { addHistoryEntry, navigateWithoutHistoryEntry } from '../routing/links.ts'
 import { openScenario } from '../routing/openScenario.ts'
@@ -69,6 +72,7 @@ export async function showScreenOfOpenLecture(requested: LectureScreen): Promise
         case 'practice':
           return showProblem(
             stop.practice,
+            findOwnProblem(keyStep),
             findItemOfScreen(lecture, screen)?.seed.toString() ?? keyStep?.at,
             isCurrent,
           )
@@ -106,9 +110,15 @@ async function showLabPage(path: string, rest: string, isCurrent: () => boolean)
 }
 
 /** Without a seed, the student continues their last problem of this type, or gets a new one. */
-async function showProblem(type: string, seed: string | undefined, isCurrent: () => boolean): Promise<void> {
+async function showProblem(
+  type: string,
+  own: OwnProblem | undefined,
+  seed: string | undefined,
+  isCurrent: () => boolean,
+): Promise<void> {
   const { findSeedToContinue } = await import('../practice/practiceStore.ts')
-  if (isCurrent()) showPageInMainView({ kind: 'practice', rest: `/${type}/${seed || findSeedToContinue(type)}` })
+  const problem = own ? formatOwnProblemSegment(own) : seed || findSeedToContinue(type)
+  if (isCurrent()) showPageInMainView({ kind: 'practice', rest: `/${type}/${problem}` })
 }
 
 async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {

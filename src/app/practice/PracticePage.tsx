@@ -1,9 +1,11 @@
 import { X } from 'lucide-react'
 import { useEffect, useMemo, useState } from 'react'
+import type { OwnProblem } from '../../engine/lecture/ownProblem.ts'
 import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import type { ExerciseDefinition, ExerciseType } from '../../problems/definition.ts'
 import { EXERCISE_TYPES } from '../../problems/exerciseTypes.ts'
+import { loadOwnProblem } from '../../problems/loadProblemOfScreen.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
 import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
@@ -27,6 +29,7 @@ interface LoadedProblem {
   readonly type: ExerciseType
   /** Undefined for the user's own exercise, which has a definition instead of a problem. */
   readonly seed: number | undefined
+  readonly own: OwnProblem | undefined
   readonly definition?: ExerciseDefinition
   readonly problem?: PracticeProblem
   readonly error?: string
@@ -38,18 +41,21 @@ export function PracticePage({ rest }: { rest: string }) {
   const [isExam, examLink = ''] = /^\/exam(?:\/(.*))?$/.exec(rest) ?? []
   const seed = route.ok ? route.seed : undefined
   const exerciseQuery = route.ok ? route.exerciseQuery : undefined
-  const loaded = useLoadedProblem(route.type, seed, exerciseQuery !== undefined)
+  const own = route.ok ? route.own : undefined
+  const loaded = useLoadedProblem(route.type, seed, own, exerciseQuery !== undefined)
   const presenting = useIsPresenting()
   const isStudying = useIsStudying()
   const isAssignment = useCurrentLectureStopStore((stop) => stop.isAssignment)
   useEffect(() => practiceProgressStore.syncWithOtherTabs(), [])
   useEffect(() => {
-    if (route.ok && route.seed === undefined && route.exerciseQuery === undefined) continuePractice(route.type)
+    if (route.ok && route.seed === undefined && route.exerciseQuery === undefined && !route.own)
+      continuePractice(route.type)
   }, [route])
   useEffect(() => {
     document.title = [isExam ? 'Mock exam' : route.type?.title, 'Practice', 'Clusterscope'].filter(Boolean).join(' · ')
   }, [isExam, route.type])
-  const isReady = !route.ok || (loaded !== undefined && loaded.type === route.type && loaded.seed === seed)
+  const isReady =
+    !route.ok || (loaded !== undefined && loaded.type === route.type && loaded.seed === seed && loaded.own === own)
   return (
     <main className={styles.page} tabIndex={-1} data-page="practice" data-ready={isReady || undefined}>
       {!presenting && !isStudying && !examLink && (
@@ -83,7 +89,11 @@ export function PracticePage({ rest }: { rest: string }) {
         ) : loaded?.problem && isAssignment ? (
           <ProblemOfAssignment problem={loaded.problem} />
         ) : loaded?.problem ? (
-          <PracticeProblemView key={`${loaded.type.id}/${loaded.seed}`} type={loaded.type} problem={loaded.problem} />
+          <PracticeProblemView
+            key={`${loaded.type.id}/${loaded.problem.seed}`}
+            type={loaded.type}
+            problem={loaded.problem}
+          />
         ) : (
           loaded?.error !== undefined && (
             <ProblemError title="Could not open this problem" advice={loaded.error} type={loaded.type} />
@@ -107,23 +117,28 @@ function continuePractice(named: ExerciseType | undefined): void {
 function useLoadedProblem(
   type: ExerciseType | undefined,
   seed: number | undefined,
+  own: OwnProblem | undefined,
   isExercise: boolean,
 ): LoadedProblem | undefined {
   const [loaded, setLoaded] = useState<LoadedProblem>()
   useEffect(() => {
-    if (type === undefined || (seed === undefined && !isExercise)) return
+    if (type === undefined || (seed === undefined && !own && !isExercise)) return
     let isCurrent = true
     void Promise.all([type.load?.(), type.loadExercise()])
       .then(
-        ([generate, definition]) => (seed === undefined ? { definition } : { problem: generate?.(seed) }),
+        async ([generate, definition]) => {
+          if (own === undefined) return seed === undefined ? { definition } : { problem: generate?.(seed) }
+          const read = await loadOwnProblem(type.id, own)
+          return read.ok ? { problem: read.value } : { error: read.error }
+        },
         () => ({ error: 'Check your connection, then reload the page.' }),
       )
       .catch((error: unknown) => ({ error: thrownErrorMessage(error) }))
-      .then((result) => isCurrent && setLoaded({ type, seed, ...result }))
+      .then((result) => isCurrent && setLoaded({ type, seed, own, ...result }))
     return () => {
       isCurrent = false
     }
-  }, [type, seed, isExercise])
+  }, [type, seed, own, isExercise])
   return loaded
 }
 

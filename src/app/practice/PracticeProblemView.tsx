@@ -14,6 +14,7 @@ import {
   findPracticeAnswer,
   NO_TRIES,
   type ProblemTries,
+  withAnswer,
   withCorrectedResult,
   withLastOpenedProblem,
   withProblemTries,
@@ -25,11 +26,16 @@ export function PracticeProblemView({ type, problem }: { type: ExerciseType; pro
   const tries = usePracticeProgress((progress) => findPracticeAnswer(progress, problem))
   const final = findFinalTry(tries)
   const lectureHeadline = useCurrentLectureStopStore(({ page }) => page?.keySteps[page.currentIndex]?.claim)
-  useEffect(() => updatePracticeProgress((progress) => withLastOpenedProblem(progress, problem)), [problem])
+  const { hasOwnValues } = problem
+  useEffect(() => {
+    if (!problem.hasOwnValues) updatePracticeProgress((progress) => withLastOpenedProblem(progress, problem))
+  }, [problem])
 
   function storeTries(change: (stored: ProblemTries) => ProblemTries): void {
     savePracticeAnswer((progress) => {
       const changed = change(findPracticeAnswer(progress, problem) ?? NO_TRIES)
+      // A teacher's problem is not part of a set, so it has no score.
+      if (hasOwnValues) return withAnswer(progress, { ...changed, type: problem.type, seed: problem.seed })
       const { isSubmitted, entries = [] } = changed.secondTry ?? {}
       const isCorrected = isSubmitted && gradeProblemAnswers(problem, parseStudentAnswers(problem, entries)).isCorrect
       return withProblemTries(isCorrected ? withCorrectedResult(progress, problem) : progress, problem, changed)
@@ -45,13 +51,13 @@ export function PracticeProblemView({ type, problem }: { type: ExerciseType; pro
         lectureHeadline ? (
           <PlainHeadline claim={lectureHeadline} />
         ) : (
-          `Practice · ${type.title}${isPresenting ? ` · seed ${problem.seed}` : ''}`
+          `Practice · ${type.title}${isPresenting && !hasOwnValues ? ` · seed ${problem.seed}` : ''}`
         )
       }
       gradedEntries={final?.entries}
       draftEntries={(tries?.secondTry ?? tries)?.entries}
       // A stop of a lecture or chapter is one problem, and Next leaves it.
-      score={lectureHeadline === undefined && <ProblemSetScore problem={problem} />}
+      score={lectureHeadline === undefined && !hasOwnValues && <ProblemSetScore problem={problem} />}
     >
       <AnswerWithSecondTry
         problem={problem}
@@ -59,7 +65,9 @@ export function PracticeProblemView({ type, problem }: { type: ExerciseType; pro
         explainsFirstTry={lectureHeadline !== undefined}
         onChange={storeTries}
       >
-        <NewProblemButton typeId={type.id} open={{ type, problem }} weight={final ? 'solid' : 'quiet'} />
+        {!hasOwnValues && (
+          <NewProblemButton typeId={type.id} open={{ type, problem }} weight={final ? 'solid' : 'quiet'} />
+        )}
       </AnswerWithSecondTry>
     </ProblemSheet>
   )

@@ -122,7 +122,7 @@ function withTypeProgress(progress: PracticeProgress, changed: TypeProgress): Pr
   return { ...progress, types: [...progress.types.filter(({ type }) => type !== changed.type), changed] }
 }
 
-function withAnswer(progress: PracticeProgress, answer: PracticeAnswer): PracticeProgress {
+export function withAnswer(progress: PracticeProgress, answer: PracticeAnswer): PracticeProgress {
   const replaced = findPracticeAnswer(progress, answer)
   const answers = [...withoutItem(progress.answers, replaced), answer]
   return { ...progress, answers: answers.slice(-MAX_STORED_ANSWERS) }

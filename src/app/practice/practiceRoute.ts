@@ -1,3 +1,5 @@
+import * as v from 'valibot'
+import { type OwnProblem, ownProblemSchema } from '../../engine/lecture/ownProblem.ts'
 import { idsOfItems, withoutItem } from '../../engine/text/collections.ts'
 import { findSimilarNames, formatSuggestions } from '../../engine/text/similarNames.ts'
 import { findProblemTypeOfUrl } from '../../loading/stored/readUrlNames.ts'
@@ -10,6 +12,8 @@ export type PracticeRoute =
       readonly type?: ExerciseType
       readonly seed?: number
       readonly exerciseQuery?: string
+      /** A teacher's problem, which has no form for its values. */
+      readonly own?: OwnProblem
     }
   | { readonly ok: false; readonly type?: ExerciseType; readonly title: string; readonly advice: string }
 
@@ -31,6 +35,7 @@ export function parsePracticeRoute(rest: string, types: readonly ExerciseType[])
       advice: `${suggestion}Choose a problem type from the list.`,
     }
   }
+  if (seedParts[0] === 'given') return parseOwnProblemRoute(type, seedParts.slice(1).join('/'))
   if (seedParts[0] === 'exercise' || !type.load) return { ok: true, type, exerciseQuery: seedParts.slice(1).join('/') }
   const seed = seedParts.join('/')
   if (seed === '') return { ok: true, type }
@@ -42,6 +47,22 @@ export function parsePracticeRoute(rest: string, types: readonly ExerciseType[])
     advice: 'The seed at the end of the link selects the problem. It must be a whole number, such as 4821.',
   }
 }
+
+function parseOwnProblemRoute(type: ExerciseType, encoded: string): PracticeRoute {
+  try {
+    return { ok: true, type, own: v.parse(ownProblemSchema, JSON.parse(decodeURIComponent(encoded))) }
+  } catch {
+    return {
+      ok: false,
+      type,
+      title: 'This link is damaged',
+      advice: 'It may have been cut off. Ask for the whole link.',
+    }
+  }
+}
+
+/** Returns the part of a URL that takes the place of the seed. */
+export const formatOwnProblemSegment = (own: OwnProblem): string => `given/${encodeURIComponent(JSON.stringify(own))}`
 
 export const formatProblemPath = (typeId: string, seed: number): string => `/practice/${typeId}/${seed}`
 

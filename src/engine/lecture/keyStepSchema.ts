@@ -10,6 +10,7 @@ import {
   textSchema,
 } from '../scenario/schema.ts'
 import { optionalField, strictObjectSchema, withDescription } from '../scenario/schemaHelpers.ts'
+import { ownProblemSchema } from './ownProblem.ts'
 
 /** The limits of one screen, in characters and list items. An image of 500,000 characters is a file of about 375 kB. */
 export const LECTURE_SCREEN_LIMITS = {
@@ -186,6 +187,7 @@ export const lectureKeyStepSchema = strictObjectSchema({
     'In a run, the step to show, as in the key steps of a scenario. On a page, the part of the URL after the name of the page. For a practice problem, its seed (by default, each student gets a new problem).',
     textSchema(2_000),
   ),
+  own_problem: optionalField('Gives a practice problem your own values, in place of a seed.', ownProblemSchema),
   earlier_at: optionalField(
     'The earlier seeds of an assignment’s problem, with "" for personal numbers. Answers to those problems still count.',
     limitedListSchema(

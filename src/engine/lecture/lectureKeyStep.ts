@@ -1,4 +1,5 @@
 import type { AllowedChallengeAction, RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
+import type { OwnProblem } from './ownProblem.ts'
 
 interface CommonFields extends ScenarioKeyStep {
   /** Only an item (see `isItemKind`) has an ID. */
@@ -31,13 +32,18 @@ export interface TaskKeyStep extends ItemFields {
   readonly task: LectureTask
 }
 
-/** A problem of a practice stop. Its `at` is the seed, or "" if each student gets other numbers. */
+/** A problem of a practice stop. Its `at` is the seed, or "" if it has own values or each student gets other numbers. */
 interface ProblemKeyStep extends ItemFields {
   readonly kind: 'problem'
   readonly body?: undefined
   /** The values that `at` had before in an assignment. Answers to those problems still count. */
   readonly earlier_at?: readonly string[]
+  readonly own_problem?: OwnProblem
 }
+
+/** Returns undefined unless the screen is a problem with the teacher's own values. */
+export const findOwnProblem = (keyStep: LectureKeyStep | undefined): OwnProblem | undefined =>
+  keyStep?.kind === 'problem' ? keyStep.own_problem : undefined
 
 /** One screen of a lecture. Files have no `kind`: `withKinds` assigns it, and `lectureToJsonValue` removes it. */
 export type LectureKeyStep = PlainKeyStep | QuestionKeyStep | AnswerKeyStep | TaskKeyStep | ProblemKeyStep

@@ -28,7 +28,11 @@ export function ProblemOfAssignment({ problem }: { problem: PracticeProblem }) {
   const shownPath = useView(({ page }) => (page?.kind === 'practice' ? page.rest : undefined))
   // The student has switched the numbers, perhaps in another tab.
   const hasOtherSeed =
-    !isLoading && item?.kind === 'problem' && shownPath !== undefined && !shownPath.endsWith(`/${item.seed}`)
+    !isLoading &&
+    item?.kind === 'problem' &&
+    !item.keyStep.own_problem &&
+    shownPath !== undefined &&
+    !shownPath.endsWith(`/${item.seed}`)
   useEffect(() => {
     if (hasOtherSeed) returnToLectureScreen()
   }, [hasOtherSeed])
@@ -49,11 +53,20 @@ function ProblemOfItem({ item, problem }: { item: ItemOnScreen; problem: Practic
         submitLabel="Save and continue"
         allowsEmptyEntries
         message={
-          other && (
+          item.outdatedEntries ? (
             <div className={styles.numbers}>
-              <p>{other.text}</p>
-              <Button onClick={item.switchNumbers}>{other.label}</Button>
+              <p>
+                Your teacher has changed this problem, so please answer it again. Your earlier answer was “
+                {item.outdatedEntries.join('; ')}”.
+              </p>
             </div>
+          ) : (
+            other && (
+              <div className={styles.numbers}>
+                <p>{other.text}</p>
+                <Button onClick={item.switchNumbers}>{other.label}</Button>
+              </div>
+            )
           )
         }
         onEntryChange={item.saveEntry}

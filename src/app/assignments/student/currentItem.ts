@@ -3,6 +3,7 @@ import { getSeedOfProblem } from '../../../assignments/items.ts'
 import type { ItemAnswer, ProblemAnswer } from '../../../engine/lecture/handIn.ts'
 import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../../engine/lecture/lecture.ts'
 import type { ItemKind } from '../../../engine/lecture/lectureKeyStep.ts'
+import { findOwnProblem } from '../../../engine/lecture/lectureKeyStep.ts'
 import { withEntry } from '../../../problems/entries.ts'
 import { showInfoNotice } from '../../../store/notices.ts'
 import { findKeyStepOfScreen } from '../../lecture/lectureScreens.ts'
@@ -61,7 +62,7 @@ function createProblemActions(
   const { id, seed } = item
   const readAnswer = (field: 'answers' | 'answersSetAside'): ProblemAnswer | undefined => {
     const answer = readWork(assignmentId, studentId)[field]?.[id]
-    return isProblemAnswer(answer) ? answer : undefined
+    return isProblemAnswer(answer) && (answer.seed === seed || !findOwnProblem(item.keyStep)) ? answer : undefined
   }
   const currentSeed = getSeedOfProblem(assignmentId, item, studentId)
   const setAside = readAnswer('answersSetAside')

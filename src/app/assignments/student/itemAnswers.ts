@@ -4,6 +4,7 @@ import { type AssignmentItem, getSeedOfProblem, listAssignmentItems } from '../.
 import type { ItemAnswer, ProblemAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { ItemKind, QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
+import { findOwnProblem } from '../../../engine/lecture/lectureKeyStep.ts'
 import { type EntriesSummary, isEmptyEntry, summarizeEntries } from '../../../problems/entries.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { getLoadedProblem } from './loadedProblems.ts'
@@ -33,6 +34,8 @@ interface WorkOnItem {
   readonly choice: QuestionChoice | undefined
   /** The seed of the problem on screen. An answer keeps its numbers when the teacher changes those of the item. */
   readonly seed: number
+  /** The student's entries for a problem whose own values the teacher has changed since. They are no longer an answer. */
+  readonly outdatedEntries: readonly string[] | undefined
   /** Undefined unless the item is an answered problem, and that problem is loaded. */
   readonly entriesSummary: EntriesSummary | undefined
   /** Undefined unless the item is a task, and the player has run its answer on this version of the task. */
@@ -65,10 +68,15 @@ export const hasWork = ({ answer, unsavedCode }: StudentItem): boolean => (answe
 export function listStudentItems(assignment: LectureDocument, studentId: string): StudentItem[] {
   const work = readWork(assignment.id, studentId)
   return listAssignmentItems(assignment).map((item, i) => {
-    const stored = getOwnPropertyValue(work.answers, item.id)
+    const saved = getOwnPropertyValue(work.answers, item.id)
+    const currentSeed = getSeedOfProblem(assignment.id, item, studentId)
+    // The copy lacks the earlier own values, so an answer to them cannot be shown.
+    const isOutdated =
+      findOwnProblem(item.keyStep) !== undefined && isProblemAnswer(saved) && saved.seed !== currentSeed
+    const stored = isOutdated ? undefined : saved
     const answer = fitsItem(item, stored) && !isBlankAnswer(stored) ? stored : undefined
     // The numbers must not change while the student clears the last entry.
-    const seed = isProblemAnswer(stored) ? stored.seed : getSeedOfProblem(assignment.id, item, studentId)
+    const seed = isProblemAnswer(stored) ? stored.seed : currentSeed
     const problem = getLoadedProblem(item, seed)
     const typedCode = getOwnPropertyValue(work.typedCode ?? {}, item.id)
     return {
@@ -77,6 +85,7 @@ export function listStudentItems(assignment: LectureDocument, studentId: string)
       answer,
       choice: item.kind === 'question' ? findChosenChoice(item.keyStep, answer) : undefined,
       seed,
+      outdatedEntries: isOutdated && !isBlankAnswer(saved) ? saved.entries : undefined,
       entriesSummary: problem && isProblemAnswer(answer) ? summarizeEntries(problem, answer.entries) : undefined,
       meetsGoals: work.meetsGoals[item.id]?.[getVersionOfStop(item.stop)],
       typedCode,

@@ -1,7 +1,7 @@
 import type { AssignmentItem } from '../../../assignments/items.ts'
-import { findById } from '../../../engine/text/collections.ts'
+import { findOwnProblem } from '../../../engine/lecture/lectureKeyStep.ts'
+import { loadProblemOfScreen } from '../../../problems/loadProblemOfScreen.ts'
 import type { PracticeProblem } from '../../../problems/problem.ts'
-import { PROBLEM_TYPES } from '../../../problems/problemTypes.ts'
 
 const problems = new Map<string, PracticeProblem>()
 
@@ -12,7 +12,6 @@ export const getLoadedProblem = (item: AssignmentItem, seed: number): PracticePr
   problems.get(formatKey(item, seed))
 
 export async function loadProblem(item: AssignmentItem, seed: number): Promise<void> {
-  const generate = await findById(PROBLEM_TYPES, item.stop.practice)?.load()
-  if (generate === undefined) throw new Error(`There is no problem type named “${item.stop.practice}”.`)
+  const generate = await loadProblemOfScreen(item.stop.practice ?? '', findOwnProblem(item.keyStep))
   if (!getLoadedProblem(item, seed)) problems.set(formatKey(item, seed), generate(seed))
 }

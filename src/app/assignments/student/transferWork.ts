@@ -1,5 +1,5 @@
 import { findChosenChoice } from '../../../assignments/choices.ts'
-import { getSeedOfProblem, normalizeStudentId } from '../../../assignments/items.ts'
+import { isPersonalSeed, normalizeStudentId } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import { distinctItems, findById } from '../../../engine/text/collections.ts'
@@ -63,7 +63,7 @@ export function addWork(assignment: LectureDocument, studentId: string, added: r
 export function copyWorkToStudent(assignment: LectureDocument, oldId: string, newId: string): void {
   if (normalizeStudentId(oldId) === normalizeStudentId(newId)) return
   const isPersonal = (item: StudentItem) =>
-    item.kind === 'problem' && item.seed === getSeedOfProblem(assignment.id, item, oldId, '')
+    item.kind === 'problem' && isPersonalSeed(assignment.id, item, oldId, item.seed)
   const items = listStudentItems(assignment, oldId).filter((item) => !isPersonal(item))
   addWork(assignment, newId, items)
 }

@@ -26,7 +26,7 @@ export function AssignmentItemFields({ keyStep, problems }: Props) {
         </p>
       )}
       <PointsField points={points} onChange={(changed, field) => editKeyStep(id, { points: changed }, field)} />
-      {keyStep.kind === 'problem' && (
+      {keyStep.kind === 'problem' && !keyStep.own_problem && (
         <div className={styles.group}>
           <LectureEditorSwitch
             label="Personal numbers"

@@ -8,7 +8,8 @@ import {
   type LectureScreen,
   type StopKind,
 } from '../../../engine/lecture/lecture.ts'
-import { isQuestionKind } from '../../../engine/lecture/lectureKeyStep.ts'
+import { findOwnProblem, isQuestionKind } from '../../../engine/lecture/lectureKeyStep.ts'
+import { getSeedOfOwnProblem } from '../../../engine/lecture/ownProblem.ts'
 import { estimateStudyMinutes } from '../../../engine/lecture/studyTime.ts'
 import { useAreLiveGoalsMet } from '../../../store/liveGoals.ts'
 import { useView } from '../../../store/view.ts'
@@ -49,7 +50,9 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   const index = stops.findIndex((other) => other.stop === stop)
   const position = numberStudyScreen(stops, stop, screen.keyStep ?? 0)
   const solvedTask = useSolvedTask((solved) => solved.keyStep)
-  const problem = useView(({ page }) => (page?.kind === 'practice' ? page.rest : undefined))
+  const shownPath = useView(({ page }) => (page?.kind === 'practice' ? page.rest : undefined))
+  const own = findOwnProblem(keyStep)
+  const problem = own && stop?.practice ? `/${stop.practice}/${getSeedOfOwnProblem(stop.practice, own)}` : shownPath
   const isAnswerShown = usePracticeProgress(({ answers }) =>
     answers.some((answer) => problem === `/${answer.type}/${answer.seed}` && findFinalTry(answer)),
   )
