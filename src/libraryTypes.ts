@@ -288,10 +288,15 @@ export interface ItemGrade {
   readonly mistake?: string
   /** The grader could not interpret the answer, or a part of it. `score` counts only what the grader could interpret. */
   readonly undecided?: true
+  /** The teacher's comment on the answer. */
+  readonly comment?: string
+  /** The grader's own result. Present only if the teacher has decided the score. */
+  readonly automatic?: { readonly score: number; readonly reason: string; readonly undecided?: true }
 }
 
 export interface StudentGrade {
   readonly id: string
+  /** The sum of the items' scores and the adjustment. It is never negative. */
   readonly score: number
   readonly max: number
   readonly items: readonly ItemGrade[]
@@ -300,6 +305,16 @@ export interface StudentGrade {
   readonly copies?: readonly string[]
   /** Remarks on the file: parts that did not count, such as a `score` field, or that another version wrote it. */
   readonly notes?: readonly string[]
+  /** The name in the class list, or else in the file's path. */
+  readonly name?: string
+  /** The name and number in the file's path, such as "Ada Lee (Moodle 5101)". */
+  readonly submitter?: string
+  /** The ID in the hand-in. Present only if the teacher counts the hand-in for a student with another ID. */
+  readonly typedId?: string
+  /** The course platform marks the hand-in as late. This does not change the score. */
+  readonly late?: true
+  /** The points that the teacher has added to the total. They can be negative. */
+  readonly adjustment?: { readonly points: number; readonly reason: string }
 }
 
 export interface RejectedFile {
@@ -321,6 +336,16 @@ export interface ClassGrades {
   readonly rejected: readonly RejectedFile[]
   /** Absent if no file was replaced. */
   readonly replaced?: readonly ReplacedFile[]
+  /** The hand-ins that count only after the teacher's decision. They are also in `rejected`. Absent if there are none. */
+  readonly cases?: readonly {
+    readonly kind: 'several-hand-ins' | 'several-ids' | 'other-id' | 'not-listed'
+    readonly text: string
+    readonly files: readonly string[]
+  }[]
+  /** The students of the class list who have no hand-in. Absent without a class list. */
+  readonly missing?: readonly { readonly name: string; readonly id?: string }[]
+  /** One sentence for each decision that no longer applies. Absent if there are none. */
+  readonly lapsed?: readonly string[]
   /** For the teacher only: the code tasks whose hidden input is missing or public. Absent if there are none. */
   readonly warnings?: readonly string[]
 }

@@ -7,6 +7,22 @@ import { formatUndecidedItems } from './undecided.ts'
 /** Removes the marks of a headline, which highlight a `*phrase*` and draw a node `[N3]`. */
 const toPlainHeadline = (claim: string) => claim.replace(/\*([^*]+)\*|\[([\w-]+)\]/g, '$1$2')
 
+function explainScore({ score, max, reason, undecided, automatic, comment }: ItemGrade): string {
+  // The grader's reason names the correct answer, but it would contradict full points.
+  const isCheckUseful = automatic !== undefined && !automatic.undecided && score < max
+  return [
+    undecided ? `Undecided. ${reason}` : reason,
+    ...(isCheckUseful ? [`Automatic check: ${automatic.reason}`] : []),
+    ...(comment ? [`Comment: ${comment}`] : []),
+  ].join('\n')
+}
+
+function describeAdjustment({ adjustment }: StudentGrade): string[] {
+  if (adjustment === undefined) return []
+  const { points, reason } = adjustment
+  return [`Your teacher adjusted the score by ${points > 0 ? '+' : ''}${points}${reason ? `: ${reason}` : '.'}`]
+}
+
 function nameItems(assignment: LectureDocument, grades: readonly ItemGrade[]) {
   return listAssignmentItems(assignment).flatMap(({ id, kind, stop, keyStep }, i) => {
     const grade = findById(grades, id)
@@ -17,7 +33,7 @@ function nameItems(assignment: LectureDocument, grades: readonly ItemGrade[]) {
     return {
       ...grade,
       name: `${i + 1}. ${title}`,
-      reason: grade.undecided ? `Undecided. ${grade.reason}` : grade.reason,
+      reason: explainScore(grade),
     }
   })
 }
@@ -37,6 +53,7 @@ export function formatFeedback(assignment: LectureDocument, student: StudentGrad
     assignment.title,
     `Student ID: ${student.id}`,
     `Score: ${student.score} of ${student.max}`,
+    ...describeAdjustment(student),
     ...describeUndecidedItems(student),
   ].join('\n')
   return `${[head, ...items, ...(student.notes ?? [])].join('\n\n')}\n`
@@ -57,7 +74,7 @@ export function formatGradescopeResults(assignment: LectureDocument, { students,
     student
       ? `Student ID: ${student.id}`
       : `Submit exactly one hand-in. The files hold ${students.length} valid hand-ins.`,
-    ...(student ? describeUndecidedItems(student) : []),
+    ...(student ? [...describeAdjustment(student), ...describeUndecidedItems(student)] : []),
     ...(student?.notes ?? []),
     ...rejected.map(({ file, reason }) => `${file}: ${reason}`),
   ]

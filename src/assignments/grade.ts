@@ -1,19 +1,15 @@
 import type { HandIn } from '../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
-import { findById } from '../engine/text/collections.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
-import { quoteUserInput } from '../engine/text/parsedInput.ts'
-import { formatCount } from '../engine/text/plural.ts'
 import { createYieldToEventLoop } from '../experiments/experiment.ts'
-import { MAX_NOTES } from '../loading/readHandIn.ts'
 import type { PracticeProblem } from '../problems/problem.ts'
-import { createBoundedCache, getOrCompute, getOwnPropertyValue, sumOfField } from '../protocols/collections.ts'
+import { createBoundedCache, getOrCompute, getOwnPropertyValue } from '../protocols/collections.ts'
+import { toClassGrades } from './classGrades.ts'
 import { gradeChoice } from './gradeChoice.ts'
 import { gradeProblemAnswer, loadProblemGenerator } from './gradeProblem.ts'
-import type { AnswerVerdict, ClassGrades, HandInFile, ItemGrade, StudentGrade } from './grades.ts'
+import type { AnswerVerdict, ClassGrades, HandInFile, ItemGrade } from './grades.ts'
 import { gradeTaskAnswer } from './gradeTask.ts'
-import { listHiddenInputWarnings } from './hiddenInputs.ts'
 import {
   type AssignmentItem,
   findSeedOfAnswer,
@@ -21,8 +17,10 @@ import {
   isPersonalSeed,
   listAssignmentItems,
 } from './items.ts'
+import { type ClassMarks, markClass, type TeacherInput } from './markClass.ts'
+import { roundScore } from './markStudent.ts'
 import { type ReceivedFile, receiveFile } from './receiveFiles.ts'
-import { findSameHandInOfOtherSubmitter, type SelectedHandIn, selectHandIns } from './selectHandIns.ts'
+import { selectHandIns } from './selectHandIns.ts'
 import { loadTaskSetup, type ScenarioLoadingOption } from './taskSetup.ts'
 
 export interface GradingOptions extends ScenarioLoadingOption {
@@ -52,11 +50,11 @@ function createPause(signal: AbortSignal | undefined): () => Promise<void> {
  * Grades hand-ins and zip files of hand-ins, which are listed in the order of their arrival. Rejects only if the
  * assignment cannot be used, or with the reason of the aborted `signal`.
  */
-export async function gradeHandIns(
+export async function markHandIns(
   assignment: LectureDocument,
   files: readonly HandInFile[],
-  options: GradingOptions,
-): Promise<ClassGrades> {
+  options: GradingOptions & TeacherInput,
+): Promise<ClassMarks> {
   const refusal = explainWhyLectureCannotGrade(assignment)
   if (refusal) throw new Error(refusal)
   const pause = createPause(options.signal)
@@ -66,24 +64,20 @@ export async function gradeHandIns(
     const arrival = received.length
     for (const file of together) received.push(await receiveFile(file, arrival, pause))
   }
-  const { handInsByStudent, rejected, replaced } = selectHandIns(received.flat(), assignment.id)
-  const groups = [...handInsByStudent.values()]
-  const accepted = groups.filter((group) => group.length === 1).flat()
-  const repeated = groups
-    .filter((group) => group.length > 1)
-    .flatMap((group) => group.map((one) => ({ file: one.file, reason: describeRepeatedId(one, group) })))
-  const handIns = accepted.map(({ handIn }) => handIn)
-  const grades = await gradeAnswers(assignment, handIns, options)
-  const students = accepted.map((one, i) => summarizeStudent(one, grades[i] as ItemGrade[]))
-  const collator = new Intl.Collator('en', { numeric: true })
-  students.sort((a, b) => collator.compare(a.id, b.id))
-  const warnings = listHiddenInputWarnings(assignment).map(({ itemId, reason }) => `${itemId}: ${reason}`)
-  return {
-    students,
-    rejected: [...rejected, ...repeated],
-    ...(replaced.length > 0 && { replaced }),
-    ...(warnings.length > 0 && { warnings }),
-  }
+  const selection = selectHandIns(received.flat(), assignment.id)
+  const handIns = [...selection.handInsByStudent.values()].flat()
+  const graded = await gradeAnswers(
+    assignment,
+    handIns.map(({ handIn }) => handIn),
+    options,
+  )
+  const grades = new Map(handIns.map(({ fingerprint }, i) => [fingerprint, graded[i] as ItemGrade[]]))
+  return markClass(assignment, selection, grades, options)
+}
+
+/** Like `markHandIns`, but returns only the fields that the command prints. */
+export async function gradeHandIns(...input: Parameters<typeof markHandIns>): Promise<ClassGrades> {
+  return toClassGrades(input[0], await markHandIns(...input))
 }
 
 /** Returns the grades of all items for each hand-in. */
@@ -112,14 +106,6 @@ export async function gradeAnswers(
   return results
 }
 
-function describeRepeatedId(own: SelectedHandIn, group: readonly SelectedHandIn[]): string {
-  const same = findSameHandInOfOtherSubmitter(own, group)
-  const other = (same ?? group.find((one) => one !== own))?.file
-  const more = group.length > 2 ? ` and in ${formatCount(group.length - 2, 'other file')}` : ''
-  const copied = same ? 'Another submitter handed in the same file. ' : ''
-  return `${copied}The student ID “${own.handIn.student}” is also in ${other}${more}. Keep one of these files, and grade again.`
-}
-
 async function createAnswerGrader(
   assignment: LectureDocument,
   item: AssignmentItem,
@@ -146,8 +132,6 @@ async function createAnswerGrader(
   }
 }
 
-const roundScore = (score: number) => Math.round(100 * score) / 100
-
 async function gradeItem({ id, points }: AssignmentItem, handIn: HandIn, grade: AnswerGrader): Promise<ItemGrade> {
   const answer = getOwnPropertyValue(handIn.answers, id) ?? undefined
   const withoutPoints = (reason: string) => ({ id, score: 0, max: points, reason })
@@ -163,27 +147,5 @@ async function gradeItem({ id, points }: AssignmentItem, handIn: HandIn, grade: 
     }
   } catch (error) {
     return { ...withoutPoints(`The answer cannot be graded: ${thrownErrorMessage(error)}`), undecided: true }
-  }
-}
-
-export function summarizeStudent(selected: SelectedHandIn, items: readonly ItemGrade[]): StudentGrade {
-  const { file, copies, handIn, notes: fileNotes } = selected
-  const unknown = Object.keys(handIn.answers).filter((id) => !findById(items, id))
-  const notes = [
-    ...fileNotes,
-    ...unknown
-      .slice(0, MAX_NOTES)
-      .map((id) => `The answer to ${quoteUserInput(id)} was ignored, because the assignment has no such item.`),
-  ]
-  const score = roundScore(sumOfField(items, 'score'))
-  const max = roundScore(sumOfField(items, 'max'))
-  return {
-    id: handIn.student,
-    score,
-    max,
-    items,
-    file,
-    ...(copies.length > 0 && { copies }),
-    ...(notes.length > 0 && { notes }),
   }
 }

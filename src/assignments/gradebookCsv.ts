@@ -9,7 +9,7 @@ import { formatUndecidedItems } from './undecided.ts'
  * Returns a table with one row for each student and one column for each item. If an answer is undecided, a last column
  * names its item, so that the scores stay numbers.
  */
-export function formatGradebookCsv(assignment: LectureDocument, { students }: ClassGrades): string {
+export function formatGradebookCsv(assignment: LectureDocument, { students }: Pick<ClassGrades, 'students'>): string {
   const columns = listAssignmentItems(assignment)
   const undecided = students.map(formatUndecidedItems)
   const hasUndecided = undecided.some(Boolean)

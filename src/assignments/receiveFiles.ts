@@ -5,7 +5,7 @@ import { decodeText } from '../loading/decodeText.ts'
 import { readHandIn } from '../loading/readHandIn.ts'
 import type { HandInFile, RejectedFile } from './grades.ts'
 import { normalizeStudentId } from './items.ts'
-import { findSubmitter, type Submitter } from './submitter.ts'
+import { findSubmitter, getSubmitterKey, type Submitter } from './submitter.ts'
 import { unpackFile } from './unpackFiles.ts'
 
 interface FileOrigin {
@@ -40,15 +40,21 @@ export async function receiveFile(
 ): Promise<ReceivedFile[]> {
   const container = 'reason' in given ? given.file : (given.folder ?? given.name)
   const owner = findSubmitter(container)
-  const received: ReceivedFile[] = []
-  for (const unpacked of 'reason' in given ? [given] : await unpackFile(given, pause)) {
-    await pause()
+  const files = ('reason' in given ? [given] : await unpackFile(given, pause)).map((unpacked) => {
     const file = 'reason' in unpacked ? unpacked.file : unpacked.name
-    // The path within the container comes first, because “CS_425_2026_Fall.zip” only looks like a file from Canvas.
-    const listed = findSubmitter(file.slice(container.length))
-    // A student's own zip file is no download, whatever names it holds, so it replaces nobody's files.
-    const isInDownload = listed !== undefined && listed.platform !== owner?.platform
-    const origin = { file, arrival, submitter: listed ?? owner, isInDownload }
+    return { unpacked, file, listed: findSubmitter(file.slice(container.length)) }
+  })
+  // A student's own zip file is no download, whatever names it holds. But “CS_425_2026_Fall.zip” only looks like a
+  // file from Canvas, which shows when it holds several submitters, or Moodle's.
+  const listedKeys = new Set(files.flatMap(({ listed }) => (listed ? getSubmitterKey(listed) : [])))
+  const mayBeDownload =
+    owner?.platform === 'Canvas' && (listedKeys.size > 1 || ('folder' in given && given.folder !== undefined))
+  const received: ReceivedFile[] = []
+  for (const { unpacked, file, listed } of files) {
+    await pause()
+    const isInDownload = listed !== undefined && owner?.platform !== 'Moodle' && listed.platform !== owner?.platform
+    const submitter = isInDownload || mayBeDownload ? (listed ?? owner) : owner
+    const origin = { file, arrival, submitter, isInDownload }
     received.push({ ...origin, ...readContent(file, unpacked) })
   }
   return received

@@ -31,7 +31,7 @@ export function selectHandIns(received: readonly ReceivedFile[], assignmentId?: 
     const count = addToCount(nameCounts, name)
     return count === 1 ? name : toUniqueName(`${name} (${count})`)
   }
-  for (const one of mergeIdenticalFiles(current)) {
+  for (const one of mergeIdenticalFiles(withoutFalseSubmitters(current))) {
     const file = toUniqueName(one.file)
     if ('reason' in one) rejected.push({ file, reason: one.reason })
     else if (one.handIn.assignment === (assignmentId ?? one.handIn.assignment)) handIns.push({ ...one, file })
@@ -72,6 +72,22 @@ function applyLaterDownloads(received: readonly ReceivedFile[]): { current: Rece
     }
   }
   return { current: received.filter((one) => !outdated.has(one)), replaced }
+}
+
+/**
+ * Canvas gives each file its own attachment ID. If one ID starts different file names, they follow a course's naming
+ * rule, such as "cs_425_2027_ada.json", and name no submitter.
+ */
+function withoutFalseSubmitters(files: readonly ReceivedFile[]): ReceivedFile[] {
+  const getCanvasPrefix = ({ submitter }: ReceivedFile) => (submitter?.platform === 'Canvas' ? submitter.prefix : '')
+  const falsePrefixes = new Set<string>()
+  const handIns = files.filter((one) => 'handIn' in one)
+  for (const [prefix, group] of Map.groupBy(handIns, getCanvasPrefix)) {
+    const names = group.map(({ file }) => file.split(/[\\/]/).find((part) => part.startsWith(prefix)))
+    if (prefix !== '' && new Set(names).size > 1 && new Set(group.map(getStudentOfFile)).size > 1)
+      falsePrefixes.add(prefix)
+  }
+  return files.map((one) => (falsePrefixes.has(getCanvasPrefix(one)) ? { ...one, submitter: undefined } : one))
 }
 
 /** Keeps one of identical hand-ins for each submitter, because two submitters with one hand-in need the teacher. */

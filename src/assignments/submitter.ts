@@ -4,13 +4,17 @@ export interface Submitter {
   /** Moodle's participant number, or Canvas's user ID. */
   readonly id: string
   readonly name: string
+  /** Only Canvas marks a late file. */
+  readonly isLate: boolean
+  /** The start of the platform's name for the file, up to the last `_` that the platform added. */
+  readonly prefix: string
 }
 
 const PATH_PART_PATTERNS = {
   /** `Ada Lee_5101_assignsubmission_file`, as a folder or as the start of a file name. */
   Moodle: /^(.*?)_(\d+)_assignsubmission_/,
   /** `leeada_3101_90001_work.json`, perhaps with `_LATE`. An attachment ID is too long to be a day or a month. */
-  Canvas: /^([^.]+?)(?:_LATE|_late)?_([1-9]\d*)_[1-9]\d{2,}_./,
+  Canvas: /^([^.]+?)(?:_LATE|_late)?_([1-9]\d*)_[1-9]\d{2,}_(?=.)/,
 } as const
 
 /** No file system allows a longer name, and the patterns would be slow on the 65,535 bytes that a zip file allows. */
@@ -26,8 +30,9 @@ export function findSubmitter(path: string): Submitter | undefined {
 
 function findInParts(platform: Submitter['platform'], parts: readonly string[]): Submitter | undefined {
   for (const part of parts) {
-    const [, name, id] = PATH_PART_PATTERNS[platform].exec(part.slice(0, MAX_PATH_PART_LENGTH)) ?? []
-    if (name !== undefined && id !== undefined) return { platform, id, name }
+    const [prefix = '', name, id] = PATH_PART_PATTERNS[platform].exec(part.slice(0, MAX_PATH_PART_LENGTH)) ?? []
+    if (name !== undefined && id !== undefined)
+      return { platform, id, name, isLate: /^_late_/i.test(prefix.slice(name.length)), prefix }
   }
   return undefined
 }

@@ -43,7 +43,8 @@ test.each([
   ['homework_2026_10_15_final.json', ''],
   ['hand-in (1).json', ''],
 ])('the submitter of %s is “%s”', (path, expected) => {
-  expect(Object.values(findSubmitter(path) ?? {}).join(' ')).toBe(expected)
+  const submitter = findSubmitter(path)
+  expect(submitter ? `${submitter.platform} ${submitter.id} ${submitter.name}` : '').toBe(expected)
 })
 
 test('identical hand-ins are one hand-in, whatever their name, layout and version', async () => {

@@ -1,6 +1,7 @@
 import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { listAssignmentItems } from '../../../assignments/items.ts'
+import type { GradesByFingerprint } from '../../../assignments/markClass.ts'
 import type { HandInSelection } from '../../../assignments/selectHandIns.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
@@ -15,12 +16,7 @@ import { ItemTable } from './ItemTable.tsx'
 import { StudentDialog } from './StudentDialog.tsx'
 import { StudentTable } from './StudentTable.tsx'
 import { listStudents } from './studentList.ts'
-import {
-  collectStudentResults,
-  type GradedHandIn,
-  type GradesByFingerprint,
-  listUngradedHandIns,
-} from './studentResults.ts'
+import { collectStudentResults, type GradedHandIn, listUngradedHandIns } from './studentResults.ts'
 
 interface ClassResultsProps {
   assignment: LectureDocument

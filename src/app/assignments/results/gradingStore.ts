@@ -1,7 +1,8 @@
 import { create } from 'zustand'
+import type { GradesByFingerprint } from '../../../assignments/markClass.ts'
 import type { ReceivedFile } from '../../../assignments/receiveFiles.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import type { GradesByFingerprint, HandInChoice } from './studentResults.ts'
+import type { HandInChoice } from './studentResults.ts'
 
 interface GradingState {
   readonly assignmentId: string | undefined

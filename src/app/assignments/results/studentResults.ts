@@ -1,5 +1,6 @@
-import { summarizeStudent } from '../../../assignments/grade.ts'
-import type { ItemGrade, StudentGrade } from '../../../assignments/grades.ts'
+import type { StudentGrade } from '../../../assignments/grades.ts'
+import type { GradesByFingerprint } from '../../../assignments/markClass.ts'
+import { summarizeStudent } from '../../../assignments/markStudent.ts'
 import {
   findSameHandInOfOtherSubmitter,
   type HandInSelection,
@@ -29,9 +30,6 @@ export interface HandInChoice {
   readonly chosen: string
   readonly candidates: readonly string[]
 }
-
-/** The grades of all items, by the `fingerprint` of a hand-in. */
-export type GradesByFingerprint = ReadonlyMap<string, readonly ItemGrade[]>
 
 export const listUngradedHandIns = (
   { handInsByStudent }: HandInSelection,
