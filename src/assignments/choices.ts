@@ -1,4 +1,6 @@
-import type { QuestionChoice } from '../engine/lecture/lectureKeyStep.ts'
+import type { QuestionAnswer } from '../engine/lecture/handIn.ts'
+import type { Question, QuestionChoice } from '../engine/lecture/lectureKeyStep.ts'
+import { describeCorrectEntry, formatModelEntry } from '../engine/lecture/questionEntry.ts'
 import { fnv1aHash } from '../engine/text/fnv1aHash.ts'
 
 const hadText = ({ earlier_texts = [], earlier_hashes = [] }: QuestionChoice, text: string): boolean =>
@@ -17,3 +19,28 @@ export function findChosenChoice(
   // If “2, 3, 4” became “3, 4, 5”, the first choice was not reworded: it took over the meaning of the second.
   return choices.some((choice) => choice !== reworded && hadText(choice, reworded.text)) ? undefined : reworded
 }
+
+/** Returns the texts of an untrusted answer to a question, or undefined if it has another form. */
+export function listAnswerTexts(answer: unknown): readonly string[] | undefined {
+  const texts: unknown[] = Array.isArray(answer) ? answer : [answer]
+  return texts.every((text) => typeof text === 'string') ? texts : undefined
+}
+
+/** "Select all that apply" needs every correct choice and no other. Any other question needs one correct choice. */
+export const isCorrectSelection = ({ choices, select_all }: Question, chosen: readonly QuestionChoice[]): boolean =>
+  select_all
+    ? choices.every((choice) => chosen.includes(choice) === (choice.correct === true))
+    : chosen[0]?.correct === true
+
+/** Returns the answer of a student who knows the solution. */
+export function createModelQuestionAnswer({ choices, select_all, entry }: Question): QuestionAnswer | undefined {
+  if (entry) return formatModelEntry(entry)
+  const texts = choices.flatMap(({ text, correct }) => (correct ? text : []))
+  return select_all ? texts : texts[0]
+}
+
+/** Describes the solution of a question in one line. */
+export const describeCorrectAnswer = ({ choices, select_all, entry }: Question): string =>
+  entry
+    ? describeCorrectEntry(entry)
+    : choices.flatMap(({ text, correct }) => (correct ? text : [])).join(select_all ? '; ' : ' or ')

@@ -6,8 +6,8 @@ import { createYieldToEventLoop } from '../experiments/experiment.ts'
 import type { PracticeProblem } from '../problems/problem.ts'
 import { createBoundedCache, getOrCompute, getOwnPropertyValue } from '../protocols/collections.ts'
 import { toClassGrades } from './classGrades.ts'
-import { gradeChoice } from './gradeChoice.ts'
 import { gradeProblemAnswer, loadProblemGenerator } from './gradeProblem.ts'
+import { gradeQuestion } from './gradeQuestion.ts'
 import type { AnswerVerdict, ClassGrades, HandInFile, ItemGrade } from './grades.ts'
 import { gradeTaskAnswer } from './gradeTask.ts'
 import {
@@ -113,7 +113,7 @@ async function createAnswerGrader(
 ): Promise<AnswerGrader> {
   switch (item.kind) {
     case 'question':
-      return (answer) => gradeChoice(item, answer)
+      return (answer) => gradeQuestion(item.keyStep, answer)
     case 'problem': {
       const generate = await loadProblemGenerator(item)
       const getLatestProblem = createBoundedCache<PracticeProblem>(1)

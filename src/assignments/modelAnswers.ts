@@ -6,6 +6,7 @@ import type { ScenarioAction } from '../engine/scenario/scenario.ts'
 import { createRecord, namesOfItems } from '../engine/text/collections.ts'
 import { scenarioFormats } from '../narration/registry.ts'
 import { formatStudentAnswer } from '../problems/marking.ts'
+import { createModelQuestionAnswer } from './choices.ts'
 import { loadProblemGenerator } from './gradeProblem.ts'
 import { type AssignmentItem, getSeedOfProblem, listAssignmentItems } from './items.ts'
 import { readSetting } from './taskAttempt.ts'
@@ -21,7 +22,7 @@ export async function createModelHandIn(
   async function createAnswer(item: AssignmentItem): Promise<ItemAnswer | undefined> {
     switch (item.kind) {
       case 'question':
-        return item.keyStep.choices.find(({ correct }) => correct)?.text
+        return createModelQuestionAnswer(item.keyStep)
       case 'task':
         return createModelTaskAnswer(await loadTaskSetup(item, options))
       case 'problem': {

@@ -1,5 +1,6 @@
 import type { LectureDocument, LectureSection, LectureStop } from '../engine/lecture/lecture.ts'
 import type { LectureKeyStep, LectureTask, QuestionChoice, TaskGoal } from '../engine/lecture/lectureKeyStep.ts'
+import type { QuestionEntry } from '../engine/lecture/questionEntry.ts'
 import { withChallengeDefaults } from '../engine/lecture/task.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import { fnv1aHash } from '../engine/text/fnv1aHash.ts'
@@ -77,6 +78,10 @@ const copyChoice = ({ text, earlier_texts }: QuestionChoice) => ({
   ...(earlier_texts && { earlier_hashes: earlier_texts.map(fnv1aHash) }),
 })
 
+/** The tolerance stays secret too, because it hints at the size of the answer. */
+const copyEntry = (entry: QuestionEntry) =>
+  entry.kind === 'number' ? pick(entry, 'kind', 'unit') : pick(entry, 'kind')
+
 /** Returns undefined for a screen that students must not get. */
 function copyKeyStep(keyStep: LectureKeyStep, scenario: Scenario | undefined, hasHints: boolean): object | undefined {
   const common = {
@@ -90,7 +95,9 @@ function copyKeyStep(keyStep: LectureKeyStep, scenario: Scenario | undefined, ha
     case 'problem':
       return { ...common, ...pick(keyStep, 'own_problem') }
     case 'question':
-      return { ...common, choices: keyStep.choices.map(copyChoice) }
+      return keyStep.entry
+        ? { ...common, entry: copyEntry(keyStep.entry) }
+        : { ...common, choices: keyStep.choices.map(copyChoice), ...pick(keyStep, 'select_all') }
     case 'task':
       return { ...common, task: copyTask(keyStep.task, scenario, hasHints) }
     case 'answer':

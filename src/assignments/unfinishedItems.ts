@@ -1,4 +1,5 @@
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
+import { lacksCorrectAnswer } from '../engine/lecture/questionEntry.ts'
 import { findHiddenInputFlaw } from './hiddenInputs.ts'
 import { type AssignmentItem, listAssignmentItems } from './items.ts'
 import type { AssignmentProblem } from './replayability.ts'
@@ -15,7 +16,8 @@ function listMissingParts({ stop, keyStep }: AssignmentItem): string[] {
   const headline = isBlank(keyStep.claim) ? [`The ${keyStep.kind} has no headline.`] : []
   switch (keyStep.kind) {
     case 'question': {
-      const { choices } = keyStep
+      const { choices, entry } = keyStep
+      if (entry) return [...headline, ...(lacksCorrectAnswer(entry) ? ['The question has no correct answer.'] : [])]
       const texts = choices.map(({ text }) => text)
       const key = choices.some(({ correct }) => correct) ? [] : ['No choice is marked as correct.']
       return [...headline, ...listBlankTexts('Choice', texts), ...key]

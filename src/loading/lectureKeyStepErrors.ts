@@ -16,7 +16,7 @@ export function findKeyStepErrors(
   const hasFigure = scenario !== undefined || page !== undefined
   if (pdf && assignment) return [{ path: `${stopPath}.pdf`, text: 'an assignment cannot show pages of a PDF' }]
   return beats.flatMap((keyStep, i): ValidationError[] => {
-    const { id, points, at, check, body, choices, answer, task } = keyStep
+    const { id, points, at, check, body, choices, entry, answer, task } = keyStep
     const path = `${stopPath}.beats[${i}]`
     if (hasFigure && at === undefined) return [createExpectedGotError(`${path}.at`, 'a text', at)]
     const { actions, config, at: solvedPage } = task?.solution ?? {}
@@ -24,7 +24,7 @@ export function findKeyStepErrors(
     if (unexplained >= 0)
       return [createExpectedGotError(`${path}.choices[${unexplained}].explanation`, 'a text', undefined)]
     const isItem = practice
-      ? assignment || choices || task
+      ? assignment || choices || entry || task
       : isItemKind(findScreenKind(keyStep, {}), assignment !== undefined)
     const rules: readonly (readonly [isBroken: unknown, field: string, text: string])[] = [
       [id && !isItem, 'id', 'only a question or a task has an ID'],
@@ -36,7 +36,11 @@ export function findKeyStepErrors(
       ],
       [task?.allowed && !isStudentCopy, 'task.allowed', 'only a students’ copy has this field; set it in the scenario'],
       [pdf && i > 0, '', 'a page of a PDF has only one key step'],
-      [pdf && (at || keyStep.claim || body || choices || answer), '', 'a page of a PDF has only speaker notes'],
+      [
+        pdf && (at || keyStep.claim || body || choices || entry || answer),
+        '',
+        'a page of a PDF has only speaker notes',
+      ],
       [practice && body, 'body', 'a practice problem cannot have a body'],
       [keyStep.own_problem && !practice, 'own_problem', 'only a practice problem has its own values'],
       [keyStep.own_problem && at, 'at', 'a problem with its own values has no seed'],
@@ -45,6 +49,14 @@ export function findKeyStepErrors(
       [!hasFigure && check.length > 0, 'check', 'only a run or a page has results to check'],
       [!hasFigure && task, 'task', 'a task needs a run or a page'],
       [practice && choices, 'choices', 'a practice problem cannot also be a question'],
+      [practice && entry, 'entry', 'a practice problem cannot also be a question'],
+      [entry && (choices || answer || task), 'entry', 'a question with an entry has no "choices", "answer" or "task"'],
+      [keyStep.select_all !== undefined && !choices, 'select_all', 'only a question with choices has this field'],
+      [
+        entry && entry.kind !== 'written' && entry.correct === undefined && !isStudentCopy,
+        'entry.correct',
+        'expected the correct answer',
+      ],
       [
         choices && !isStudentCopy && !choices.some(({ correct }) => correct),
         'choices',

@@ -5,7 +5,7 @@ import type { ScreenKind } from '../engine/lecture/lectureKeyStep.ts'
 /** The fields from which the kind of a stop follows in a file. */
 type WrittenSource = Partial<Record<'scenario' | 'page' | 'text' | 'practice' | 'pdf', unknown>>
 
-export interface WrittenKeyStep extends Partial<Record<'choices' | 'answer' | 'task', unknown>> {
+export interface WrittenKeyStep extends Partial<Record<'choices' | 'entry' | 'answer' | 'task', unknown>> {
   readonly at?: string | undefined
 }
 
@@ -19,7 +19,7 @@ const STOP_FIELDS: Record<StopKind, keyof WrittenSource> = {
 
 /** A key step has the first kind whose test it passes. */
 const SCREEN_TESTS: Record<ScreenKind, (keyStep: WrittenKeyStep, stop: WrittenSource) => boolean> = {
-  question: ({ choices }) => choices !== undefined,
+  question: ({ choices, entry }) => (choices ?? entry) !== undefined,
   answer: ({ answer }) => answer === true,
   task: ({ task }) => task !== undefined,
   problem: (_, { practice }) => practice !== undefined,
@@ -37,7 +37,12 @@ export function withKinds(stop: StopFields<WrittenKeyStep> & WrittenSource): Lec
     kind: (Object.keys(STOP_FIELDS) as StopKind[]).find((kind) => stop[STOP_FIELDS[kind]] !== undefined),
     beats: beats.map((written) => {
       const { answer: _answer, ...keyStep } = written
-      return { ...keyStep, kind: findScreenKind(written, stop), at: keyStep.at ?? '' }
+      return {
+        ...keyStep,
+        ...(keyStep.entry !== undefined && { choices: [] }),
+        kind: findScreenKind(written, stop),
+        at: keyStep.at ?? '',
+      }
     }),
   } as LectureStopWithOptionalId
 }

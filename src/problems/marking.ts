@@ -35,7 +35,10 @@ export function formatStudentAnswer(value: ProblemPartValue): string {
   return typeof value === 'object' ? value.join(', ') || 'none' : String(value)
 }
 
-function isExpectedValue({ input, expected }: ProblemPart, value: ProblemPartValue): boolean {
+export function isExpectedValue(
+  { input, expected }: Pick<ProblemPart, 'input' | 'expected'>,
+  value: ProblemPartValue,
+): boolean {
   if (input.kind === 'number' && input.significantDigits && typeof value === 'number')
     return roundHalfUpToDigits(value, input.significantDigits) === expected
   if (typeof expected !== 'object' || typeof value !== 'object') return value === expected

@@ -5,8 +5,11 @@ export const HAND_IN_SCHEMA_VERSION = 'clusterscope-handin/1'
 
 export const MAX_STUDENT_ID_LENGTH = 100
 
-/** The text of the chosen choice as the student saw it, so that the teacher can reorder the choices later. */
-type QuestionAnswer = string
+/**
+ * The typed text, or the text of the chosen choice as the student saw it, so that the teacher can reorder the choices
+ * later. "Select all that apply" has a list of such texts.
+ */
+export type QuestionAnswer = string | readonly string[]
 
 export interface ProblemAnswer {
   /** The seed of the problem that the student saw. The grader computes the seed itself, and only compares the two. */

@@ -22,6 +22,9 @@ export const LECTURE_SCREEN_LIMITS = {
   choices: 6,
   choice: 120,
   explanation: 300,
+  unit: 20,
+  entryItems: 50,
+  modelAnswer: 2_000,
   goals: 10,
   goal: 100,
   how: 120,
@@ -81,6 +84,50 @@ const choice = strictObjectSchema({
     limitedListSchema(integerSchema(0, 2 ** 32), limits.earlierValues, 'hashes'),
   ),
 })
+
+/** The editor writes null until the author has entered the answer. */
+const correctField = <Schema extends v.GenericSchema>(description: string, schema: Schema) =>
+  optionalField(`${description} A students’ copy omits it.`, v.nullable(schema))
+
+const entryOfKind = <const Kind extends string, const Fields extends v.ObjectEntries>(
+  kind: Kind,
+  description: string,
+  fields: Fields,
+) =>
+  strictObjectSchema({
+    kind: withDescription(description, v.literal(kind)),
+    ...fields,
+    explanation: optionalField('The reason for the correct answer.', explanation),
+  })
+
+const correctNumbers = correctField(
+  'The correct numbers.',
+  limitedListSchema(integerSchema(0, Number.MAX_SAFE_INTEGER), limits.entryItems, 'numbers'),
+)
+
+const finiteNumber = v.pipe(v.number('a number'), v.finite('a number'))
+
+const entry = v.variant('kind', [
+  entryOfKind('number', 'One number.', {
+    correct: correctField('The correct number.', finiteNumber),
+    tolerance: optionalField(
+      'The largest difference from `correct` that still counts. The default is 0.',
+      v.pipe(finiteNumber, v.minValue(0, 'a number of at least 0')),
+    ),
+    unit: optionalField('The unit, such as `ms` or `hops`.', textSchema(limits.unit)),
+  }),
+  entryOfKind('list', 'Whole numbers whose order matters.', { correct: correctNumbers }),
+  entryOfKind('set', 'Whole numbers in any order.', { correct: correctNumbers }),
+  entryOfKind('text', 'A word or a short phrase.', {
+    correct: correctField(
+      'The accepted answers. Letter case does not matter.',
+      limitedListSchema(textSchema(limits.choice), limits.entryItems, 'answers'),
+    ),
+  }),
+  entryOfKind('written', 'A text that the teacher marks.', {
+    correct: correctField('The model answer.', textSchema(limits.modelAnswer)),
+  }),
+])
 
 const goal = strictObjectSchema({
   says: withDescription('The goal, in one sentence.', textSchema(limits.goal)),
@@ -205,6 +252,8 @@ export const lectureKeyStepSchema = strictObjectSchema({
     'Makes the headline a question with these choices.',
     v.pipe(limitedListSchema(choice, limits.choices, 'choices'), v.minLength(2, 'at least 2 choices')),
   ),
+  select_all: optionalField('If true, the student must select all correct choices and no others.', v.boolean()),
+  entry: optionalField('Makes the headline a question whose answer the student types.', entry),
   answer: optionalField('If true, the screen shows the answer to the question before it.', v.boolean()),
   task: optionalField('Makes the headline a task, which the student solves by changing the run or page.', task),
 })

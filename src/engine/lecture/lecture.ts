@@ -139,8 +139,12 @@ const STOP_MARKS: Record<StopKind, object> = { run: {}, page: {}, text: { text: 
 const replaceKind = (value: object, marks: object): object =>
   Object.fromEntries(Object.entries(value).flatMap((field) => (field[0] === 'kind' ? Object.entries(marks) : [field])))
 
-export const keyStepWithoutKind = (keyStep: LectureKeyStep): ScenarioKeyStep =>
-  replaceKind(keyStep, SCREEN_MARKS[keyStep.kind]) as ScenarioKeyStep
+export function keyStepWithoutKind(keyStep: LectureKeyStep): ScenarioKeyStep {
+  const fields: { choices?: unknown } = replaceKind(keyStep, SCREEN_MARKS[keyStep.kind])
+  // Only in memory does a question with an entry have an empty list of choices.
+  if (keyStep.kind === 'question' && keyStep.entry) delete fields.choices
+  return fields as ScenarioKeyStep
+}
 
 /** Converts a stop to its JSON value in a file, without the fields that exist only in memory. */
 export function stopToJsonValue(stop: LectureStop): object {

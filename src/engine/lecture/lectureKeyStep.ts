@@ -1,5 +1,6 @@
 import type { AllowedChallengeAction, RunResultCheck, ScenarioKeyStep } from '../scenario/scenario.ts'
 import type { OwnProblem } from './ownProblem.ts'
+import type { QuestionEntry } from './questionEntry.ts'
 
 interface CommonFields extends ScenarioKeyStep {
   /** Only an item (see `isItemKind`) has an ID. */
@@ -17,9 +18,18 @@ interface PlainKeyStep extends CommonFields {
   readonly kind: 'plain'
 }
 
-interface QuestionKeyStep extends ItemFields {
-  readonly kind: 'question'
+/** A question has either choices or an entry. */
+export interface Question {
+  readonly claim: string
+  /** Empty if the question has an entry. */
   readonly choices: readonly QuestionChoice[]
+  /** Whether the student must select all correct choices, and not only one of them. */
+  readonly select_all?: boolean
+  readonly entry?: QuestionEntry
+}
+
+interface QuestionKeyStep extends ItemFields, Question {
+  readonly kind: 'question'
 }
 
 /** Shows the answer to the question before it, so the choices stay visible. */

@@ -1,5 +1,6 @@
-import { formatChoiceLetter, type LectureKeyStep, type QuestionChoice, type TextScreenBody } from './lectureKeyStep.ts'
+import { formatChoiceLetter, type LectureKeyStep, type Question, type TextScreenBody } from './lectureKeyStep.ts'
 import { normalizeList } from './nestedList.ts'
+import { toAnswerChoice } from './questionEntry.ts'
 import {
   findTextLayout,
   measureChoicesInEm,
@@ -60,9 +61,9 @@ function splitStop(stop: StopWithText, stops: readonly StopWithText[]): ScreenPa
     const shown = stops.flatMap((other) => (other === stop || !other.optional ? other.beats : []))
     const index = shown.indexOf(keyStep)
     const question = shown.slice(0, index + 1).findLast(({ kind }) => kind !== 'answer')
-    const choices = question?.kind === 'question' ? question.choices : []
-    if (keyStep.kind === 'answer') return splitAnswer(body, choices, area, shown[index - 1] === question)
-    return splitQuestion(body, choices, area, shown[index + 1]?.kind !== 'answer')
+    const asked = question?.kind === 'question' ? question : { choices: [] }
+    if (keyStep.kind === 'answer') return splitAnswer(body, asked, area, shown[index - 1] === question)
+    return splitQuestion(body, asked, area, shown[index + 1]?.kind !== 'answer')
   })
 }
 
@@ -77,13 +78,17 @@ function toPart(text: ScreenText, area: TextArea): ScreenPart {
   }
 }
 
-const listChoices = (choices: readonly QuestionChoice[], hasExplanations: boolean) =>
-  choices.map(({ text, correct, explanation }) => ({
+type Answers = Pick<Question, 'choices' | 'entry'>
+
+const listChoices = ({ choices, entry }: Answers, hasExplanations: boolean) =>
+  (entry ? [toAnswerChoice(entry)] : choices).map(({ text, correct, explanation }) => ({
     text,
     explanation: hasExplanations && correct ? explanation : undefined,
   }))
 
-function splitExplanations(choices: readonly QuestionChoice[], area: TextArea): ScreenText[] {
+function splitExplanations({ choices, entry }: Answers, area: TextArea): ScreenText[] {
+  const paragraph = entry && toAnswerChoice(entry).explanation
+  if (paragraph) return splitScreenText({ paragraph }, area)
   const list = choices.flatMap(({ correct, explanation }, i) =>
     correct && explanation ? `*${formatChoiceLetter(i)} is correct.* ${explanation}` : [],
   )
@@ -93,14 +98,14 @@ function splitExplanations(choices: readonly QuestionChoice[], area: TextArea): 
 /** The text leads up to the choices. Explanations that do not fit below their choices follow. */
 function splitQuestion(
   body: TextScreenBody | undefined,
-  choices: readonly QuestionChoice[],
+  answers: Answers,
   area: TextArea,
   revealsAnswer: boolean,
 ): ScreenPart[] {
-  const texts = splitScreenText({ ...body, choices: listChoices(choices, false) }, area)
-  const explained = { ...texts.at(-1), choices: listChoices(choices, revealsAnswer) }
+  const texts = splitScreenText({ ...body, choices: listChoices(answers, false) }, area)
+  const explained = { ...texts.at(-1), choices: listChoices(answers, revealsAnswer) }
   const fits = !revealsAnswer || findTextLayout(explained, area) !== undefined
-  return (fits ? texts.with(-1, explained) : [...texts, ...splitExplanations(choices, area)]).map((text) =>
+  return (fits ? texts.with(-1, explained) : [...texts, ...splitExplanations(answers, area)]).map((text) =>
     toPart(text, area),
   )
 }
@@ -108,16 +113,16 @@ function splitQuestion(
 /** The choices come first, so that the answer appears at once. Only the first answer screen continues with explanations. */
 function splitAnswer(
   body: TextScreenBody | undefined,
-  choices: readonly QuestionChoice[],
+  answers: Answers,
   area: TextArea,
   isFirstAnswer: boolean,
 ): ScreenPart[] {
   const fits = (text: ScreenText) => findTextLayout(text, area) !== undefined
-  const explained = { choices: listChoices(choices, true) }
-  const plain = { choices: listChoices(choices, false) }
+  const explained = { choices: listChoices(answers, true) }
+  const plain = { choices: listChoices(answers, false) }
   const candidates = [explained, ...(isFirstAnswer ? [] : [plain])].map((text) => ({ ...body, ...text }))
   const whole = candidates.find(fits)
   if (whole) return [toPart(whole, area)]
-  const answer = fits(explained) ? [explained] : [plain, ...(isFirstAnswer ? splitExplanations(choices, area) : [])]
+  const answer = fits(explained) ? [explained] : [plain, ...(isFirstAnswer ? splitExplanations(answers, area) : [])]
   return [...answer, ...(body ? splitScreenText(body, area) : [])].map((text) => toPart(text, area))
 }

@@ -1,3 +1,4 @@
+import { describeCorrectAnswer } from '../../../assignments/choices.ts'
 import { loadProblemGenerator } from '../../../assignments/gradeProblem.ts'
 import { evaluateAttempt } from '../../../assignments/gradeTask.ts'
 import { type AssignmentItem, findSeedOfAnswer, hasPersonalNumbers } from '../../../assignments/items.ts'
@@ -109,7 +110,7 @@ export async function describeSolution(
       await loadSampleSolution(assignment, item)
       return { answer: 'See the solution' }
     case 'question':
-      return { answer: item.keyStep.choices.flatMap(({ text, correct }) => (correct ? text : [])).join(' or ') }
+      return { answer: describeCorrectAnswer(item.keyStep) }
   }
 }
 

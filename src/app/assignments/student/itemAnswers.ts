@@ -10,6 +10,8 @@ import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { getLoadedProblem } from './loadedProblems.ts'
 import { getVersionOfStop, readWork, type TypedCode } from './studentWork.ts'
 
+const questionAnswerSchema = v.union([v.string(), v.array(v.string())])
+
 const problemAnswerSchema = v.object({
   seed: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
   entries: v.array(v.string()),
@@ -52,7 +54,7 @@ export const isBlankAnswer = (answer: unknown): boolean =>
 
 /** Whether an untrusted answer has the form that an item needs. */
 export function fitsItem({ kind }: AssignmentItem, answer: unknown): answer is ItemAnswer {
-  return v.is({ question: v.string(), task: taskAnswerSchema, problem: problemAnswerSchema }[kind], answer)
+  return v.is({ question: questionAnswerSchema, task: taskAnswerSchema, problem: problemAnswerSchema }[kind], answer)
 }
 
 export function findUnsavedCode(typedCode: TypedCode | undefined, answer: unknown): TypedCode | undefined {

@@ -11,7 +11,7 @@ const TYPING_PAUSE_ms = 400
 function selectGradedContent({ keyStep }: AssignmentItem): object | undefined {
   switch (keyStep.kind) {
     case 'question':
-      return keyStep.choices
+      return keyStep.entry ?? keyStep.choices
     case 'task':
       return keyStep.task
     case 'problem':

@@ -10,7 +10,7 @@ import {
 } from '../../../../src/app/lecture/editor/editorStore.ts'
 import { createLectureDraft, draftToLecture } from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
 import { findChosenChoice } from '../../../../src/assignments/choices.ts'
-import { gradeChoice } from '../../../../src/assignments/gradeChoice.ts'
+import { gradeQuestion } from '../../../../src/assignments/gradeQuestion.ts'
 import { findSeedOfAnswer, getSeedOfProblem, listAssignmentItems } from '../../../../src/assignments/items.ts'
 import { createStudentCopy } from '../../../../src/assignments/studentCopy.ts'
 import { withKinds } from '../../../../src/loading/screenKinds.ts'
@@ -24,7 +24,7 @@ const stops = [
 const readAssignment = () => draftToLecture(useLectureEditor.getState().draft)
 const readItem = (index: number) => listAssignmentItems(readAssignment())[index]
 const grade = (answer: string) => {
-  const { share, undecided } = gradeChoice(readItem(0), answer)
+  const { share, undecided } = gradeQuestion(readItem(0).keyStep, answer)
   return undecided ? 'undecided' : share
 }
 const editChoices = (change, field?: string) =>

@@ -1,0 +1,114 @@
+import { describe, expect, test } from 'vitest'
+import { gradeAnswers } from '../../../src/assignments/grade.ts'
+import { gradeQuestion } from '../../../src/assignments/gradeQuestion.ts'
+import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
+import { createStudentCopy } from '../../../src/assignments/studentCopy.ts'
+import { listUnfinishedItems } from '../../../src/assignments/unfinishedItems.ts'
+import { serializeLecture } from '../../../src/engine/lecture/lecture.ts'
+import type { Question } from '../../../src/engine/lecture/lectureKeyStep.ts'
+import { LOADING } from '../../support/grading.ts'
+import { readLectureText } from '../../support/lectures.ts'
+import { formatOwnQuestions, OWN_QUESTIONS } from '../../support/ownQuestions.ts'
+
+const { hops, path, moved, name, explain, faults } = OWN_QUESTIONS
+
+function mark(question: object, answer: unknown): number | 'undecided' {
+  const { share, undecided } = gradeQuestion({ choices: [], ...question } as unknown as Question, answer)
+  return undecided ? 'undecided' : share
+}
+
+const number = (fields: object, claim = 'Which value?') => ({ claim, entry: { kind: 'number', ...fields } })
+
+describe('a typed answer', () => {
+  test.each<[object, string, number | 'undecided']>([
+    [hops, '5', 1],
+    [hops, 'about 4,5 hops', 1],
+    [hops, 'log2(1024) / 2 = 5', 1],
+    [hops, '5.51', 0],
+    [hops, '1 hop', 0],
+    [hops, '5 nodes', 'undecided'],
+    [hops, '5 or 10', 'undecided'],
+    [hops, ' ', 0],
+    [number({ correct: 0.3, tolerance: 0.1 }), '0.4', 1],
+    [number({ correct: -2 }), '−2', 1],
+    [number({ correct: 1024 }), '1,024', 1],
+    [number({ correct: 14 }, 'Which node owns key 10?'), 'node 14', 1],
+    [number({ correct: 3 }, 'How many replicas are needed?'), '3 replicas', 1],
+    [number({ correct: 80, unit: 'MB/s' }), '80 MB/s', 1],
+    [number({ correct: 2, unit: 'ms' }), '2 s', 'undecided'],
+    [number({ correct: 56, unit: '%' }), '56%', 1],
+    [number({ correct: null }), '5', 'undecided'],
+    [path, 'N2 → N14 → N2', 1],
+    [path, '2 2 14', 0],
+    [moved, '{7, 6}', 1],
+    [moved, 'keys 6 and 7', 1],
+    [moved, 'none', 0],
+    [moved, '6-7', 'undecided'],
+    [name, ' Finger  Table. ', 1],
+    [name, 'routing table', 1],
+    [name, 'successor list', 0],
+  ])('%#: %j marks “%s” as %s', (question, answer, expected) => {
+    expect(mark(question, answer)).toBe(expected)
+  })
+
+  test.each([explain, hops])('is kept whole if the teacher must mark it', (question) => {
+    const text = 'Each key goes to its successor.\n'.repeat(40).trim()
+    expect(gradeQuestion({ choices: [], ...question }, text)).toMatchObject({ undecided: true, answer: text })
+  })
+})
+
+describe('select all that apply', () => {
+  test.each<[unknown, number | 'undecided']>([
+    [['Partition', 'Crash'], 1],
+    [['Node failure', 'Partition'], 1],
+    [['Crash'], 0],
+    [['Crash', 'Partition', 'Lookup'], 0],
+    [[], 0],
+    [['Crash', 'Removed'], 'undecided'],
+    [['Crash', 7], 'undecided'],
+  ])('marks %j as %s', (answer, expected) => {
+    expect(mark(faults, answer)).toBe(expected)
+  })
+
+  test('leaves several choices undecided once the question takes only one', () => {
+    expect(mark({ ...faults, select_all: false }, ['Crash', 'Lookup'])).toBe('undecided')
+  })
+})
+
+describe('an assignment with own questions', async () => {
+  const assignment = await readLectureText(formatOwnQuestions())
+
+  test('is saved as it was read', async () => {
+    expect(await readLectureText(serializeLecture(assignment))).toEqual(assignment)
+  })
+
+  test('has a students’ copy without any correct value', async () => {
+    const text = JSON.stringify(await createStudentCopy(assignment, LOADING))
+    expect(text).not.toMatch(/correct|tolerance|explanation|successor|finger table|Node failure/i)
+    const keySteps = (await readLectureText(text)).sections[0]?.stops.flatMap(({ beats }) => beats)
+    expect(keySteps).toContainEqual(expect.objectContaining({ entry: { kind: 'number', unit: 'hops' } }))
+    expect(keySteps).toContainEqual(expect.objectContaining({ select_all: true }))
+  })
+
+  test('gives the model answers all points, except for the written answer', async () => {
+    const [grades] = await gradeAnswers(assignment, [await createModelHandIn(assignment, 's1', LOADING)], LOADING)
+    expect(grades?.filter(({ score }) => score === 0)).toMatchObject([{ id: 'explain', undecided: true }])
+  })
+
+  test('cannot be handed out while a correct answer is missing', async () => {
+    const unfinished = await readLectureText(formatOwnQuestions({ q: number({ correct: null }) }))
+    expect(listUnfinishedItems(unfinished)).toEqual([{ itemId: 'q', reason: 'The question has no correct answer.' }])
+  })
+
+  test.each([
+    [number({}), 'entry.correct'],
+    [number({ correct: '5' }), 'entry.correct'],
+    [number({ correct: 5, tolerance: -1 }), 'entry.tolerance'],
+    [{ claim: 'Which?', entry: { kind: 'set', correct: [1], unit: 'ms' } }, 'entry.unit'],
+    [{ claim: 'Which?', entry: { kind: 'essay' } }, 'entry.kind'],
+    [{ ...faults, entry: hops.entry }, 'entry'],
+    [{ ...hops, select_all: true }, 'select_all'],
+  ])('refuses %j', async (question, field) => {
+    await expect(readLectureText(formatOwnQuestions({ q: question }))).rejects.toThrow(`beats[0].${field}"`)
+  })
+})
