@@ -351,6 +351,10 @@ export interface ClassGrades {
 }
 
 export interface GradeOptions {
+  /** The decisions that the grading page has saved, as the content of their file or as an object. */
+  readonly decisions?: string | Uint8Array | object
+  /** The content of the class list: Moodle's grading worksheet or Canvas's gradebook export. */
+  readonly roster?: string | Uint8Array
   /** Receives the number of hand-ins that are graded, and the number of all hand-ins. */
   onProgress?(done: number, total: number): void
   /** Cancels the grading. The promise then rejects with the signal's reason. */

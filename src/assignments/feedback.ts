@@ -41,7 +41,7 @@ function nameItems(assignment: LectureDocument, grades: readonly ItemGrade[]) {
 /** Names no answer and no verdict, because Gradescope shows this text before the deadline. */
 function describeUndecidedItems(student: StudentGrade): string[] {
   const items = formatUndecidedItems(student)
-  return items ? [`Undecided: ${items}. The grader could not interpret an answer, so this score is not final.`] : []
+  return items ? [`Undecided: ${items}. An answer is waiting for your teacher, so this score is not final.`] : []
 }
 
 /** Returns the plain text that a teacher sends to a student. */
@@ -59,8 +59,20 @@ export function formatFeedback(assignment: LectureDocument, student: StudentGrad
   return `${[head, ...items, ...(student.notes ?? [])].join('\n\n')}\n`
 }
 
+/** Without the two formats, Gradescope would read a student's text as HTML. */
+const serializeGradescopeResults = (score: number, output: string, tests: readonly object[]): string =>
+  `${JSON.stringify({ score, output, output_format: 'text', test_output_format: 'text', tests }, null, 2)}\n`
+
+/** Students read the cause, so it must not quote the assignment, which holds the answers. */
+export const formatGradescopeFailure = (cause: string): string =>
+  serializeGradescopeResults(0, `This submission was not graded, because ${cause}. Please tell your teacher.`, [])
+
 /** Returns Gradescope's `results.json`. Unless the files hold exactly one student's hand-in, it explains a score of 0. */
-export function formatGradescopeResults(assignment: LectureDocument, { students, rejected }: ClassGrades): string {
+export function formatGradescopeResults(
+  assignment: LectureDocument,
+  { students, rejected }: ClassGrades,
+  identityNotice?: string,
+): string {
   const student = students.length === 1 ? students[0] : undefined
   const tests = nameItems(assignment, student?.items ?? []).map(({ name, score, max, reason }) => ({
     name,
@@ -74,9 +86,10 @@ export function formatGradescopeResults(assignment: LectureDocument, { students,
     student
       ? `Student ID: ${student.id}`
       : `Submit exactly one hand-in. The files hold ${students.length} valid hand-ins.`,
+    ...(identityNotice ? [identityNotice] : []),
     ...(student ? [...describeAdjustment(student), ...describeUndecidedItems(student)] : []),
     ...(student?.notes ?? []),
     ...rejected.map(({ file, reason }) => `${file}: ${reason}`),
   ]
-  return `${JSON.stringify({ score: student?.score ?? 0, output: lines.join('\n'), tests }, null, 2)}\n`
+  return serializeGradescopeResults(student?.score ?? 0, lines.join('\n'), tests)
 }

@@ -1,24 +1,53 @@
-import { formatGradescopeResults } from '../assignments/feedback.ts'
+import { toClassGrades } from '../assignments/classGrades.ts'
+import { formatGradescopeFailure, formatGradescopeResults } from '../assignments/feedback.ts'
+import { createFeedbackZip } from '../assignments/feedbackZip.ts'
+import { findRosterColumns } from '../assignments/fillInRoster.ts'
+import { markHandIns } from '../assignments/grade.ts'
 import { formatGradebookCsv } from '../assignments/gradebookCsv.ts'
 import type { ClassGrades } from '../assignments/grades.ts'
+import type { TeacherInput } from '../assignments/markClass.ts'
 import { createModelHandIn } from '../assignments/modelAnswers.ts'
+import { formatPlatformGradebook } from '../assignments/platformGradebook.ts'
 import { findAssignmentProblems } from '../assignments/replayability.ts'
 import { serializeHandIn } from '../engine/lecture/handIn.ts'
-import { gradeClass, loadAssignmentFromText } from '../library/gradeClass.ts'
+import { getValueOrThrow, loadAssignmentFromText } from '../library/gradeClass.ts'
 import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
 import { loadStopScenario } from '../library/loadLecture.ts'
+import { MAX_DECISIONS_BYTES, readDecisions } from '../loading/readDecisions.ts'
+import { MAX_ROSTER_BYTES, readRoster } from '../loading/readRoster.ts'
 import type { CliOptionSpecs, CliOptionValues } from './arguments.ts'
+import { checkGradescopeIdentity } from './gradescopeMetadata.ts'
 import { readHandInFiles, resolveUserPath } from './handInFiles.ts'
+import { readInputBytes } from './input.ts'
 import { readLectureFile } from './lecture.ts'
 import { writeJsonLine, writeOutputFile, writeStdout } from './output.ts'
 
 export const gradeCliOptions: CliOptionSpecs = {
-  csv: { default: 'FILE', description: 'write the scores as a table for the gradebook' },
+  decisions: { default: 'FILE', description: 'apply the decisions that the grading page has saved' },
+  roster: { default: 'FILE', description: 'the class list: Moodle’s grading worksheet or Canvas’s gradebook export' },
+  gradebook: { default: 'FILE', description: 'write the marks as a file that the course platform imports' },
+  column: { default: 'TITLE', description: 'the column of Canvas’s class list that takes the marks' },
+  feedback: { default: 'FILE', description: 'write a zip file with the feedback for each student' },
+  csv: { default: 'FILE', description: 'write the score of each item as a table for a spreadsheet' },
   gradescope: { default: 'FILE', description: 'write Gradescope’s results.json for one student' },
+  metadata: { default: 'FILE', description: 'Gradescope’s submission_metadata.json, if it is not beside the hand-ins' },
   'model-answers': {
     default: 'ID',
     description: 'print a hand-in with full marks for this student ID, and grade nothing',
   },
+}
+
+const LOADING = { loadScenario: loadStopScenario }
+
+function refuse(path: string, text: string): never {
+  throw new InputError([{ path, text }])
+}
+
+/** A student's text must not send control codes to the terminal. */
+const warn = (warning: string) => console.error(`Warning: ${warning.replace(/\p{Cc}/gu, ' ')}`)
+
+function writeIfNamed(path: string | undefined, createContent: () => string | Uint8Array): void {
+  if (path !== undefined) writeOutputFile(resolveUserPath(path), createContent())
 }
 
 /** `grade FILE HAND-INS…`. A rejected hand-in is a part of the result, so it does not change the exit status. */
@@ -27,36 +56,92 @@ export async function runGradeCommand(
   paths: readonly string[],
   options: CliOptionValues,
 ): Promise<number> {
-  const { csv, gradescope, 'model-answers': modelStudent } = options
-  if (modelStudent === undefined && paths.length === 0)
-    throw new InputError([{ path: '', text: 'Name the hand-ins after the assignment: files, folders or zip files.' }])
-  if (modelStudent !== undefined && (paths.length > 0 || csv || gradescope || modelStudent.trim() === ''))
-    throw new InputError([{ path: '--model-answers', text: 'expected a student ID, and no hand-ins or other options' }])
-  const assignment = await loadAssignmentFromText(await readLectureFile(file))
-  const loading = { loadScenario: loadStopScenario }
-  const problems = await findAssignmentProblems(assignment, loading)
-  if (modelStudent !== undefined) {
-    throwIfInputIsInvalid(problems.map(({ itemId = '', reason }) => ({ path: itemId, text: reason })))
-    await writeStdout(serializeHandIn(await createModelHandIn(assignment, modelStudent, loading)))
-    return 0
-  }
-  for (const { itemId = file, reason } of problems) console.error(`Warning: ${itemId}: ${reason}`)
-  const { files, unreadable } = readHandInFiles(paths)
-  const graded = await gradeClass(assignment, files)
-  const grades = { ...graded, rejected: [...unreadable, ...graded.rejected] }
-  // A student's text must not send control codes to the terminal.
-  for (const warning of listResultWarnings(grades)) console.error(`Warning: ${warning.replace(/\p{Cc}/gu, ' ')}`)
-  if (csv !== undefined) writeOutputFile(resolveUserPath(csv), formatGradebookCsv(assignment, grades))
-  if (gradescope !== undefined)
-    writeOutputFile(resolveUserPath(gradescope), formatGradescopeResults(assignment, grades))
-  await writeJsonLine(grades)
+  const { 'model-answers': modelStudent, ...others } = options
+  if (modelStudent === undefined) await gradeFiles(file, paths, options)
+  else if (paths.length > 0 || Object.values(others).some(Boolean) || modelStudent.trim() === '')
+    refuse('--model-answers', 'expected a student ID, and no hand-ins or other options')
+  else await printModelAnswers(file, modelStudent)
   return 0
 }
 
-function listResultWarnings({ students, replaced = [], warnings = [] }: ClassGrades): string[] {
+async function printModelAnswers(file: string, student: string): Promise<void> {
+  const assignment = await loadAssignmentFromText(await readLectureFile(file))
+  const problems = await findAssignmentProblems(assignment, LOADING)
+  throwIfInputIsInvalid(problems.map(({ itemId = '', reason }) => ({ path: itemId, text: reason })))
+  await writeStdout(serializeHandIn(await createModelHandIn(assignment, student, LOADING)))
+}
+
+async function gradeFiles(file: string, paths: readonly string[], options: CliOptionValues): Promise<void> {
+  const { gradescope, metadata, column } = options
+  // Each stage first writes its own failure, so that the file exists even if the process is killed.
+  writeIfNamed(gradescope, () => formatGradescopeFailure('the assignment is unusable'))
+  const submission = paths[0] ?? refuse('', 'Name the hand-ins after the assignment: files, folders or zip files.')
+  const assignment = await loadAssignmentFromText(await readLectureFile(file))
+  for (const { itemId = file, reason } of await findAssignmentProblems(assignment, LOADING))
+    warn(`${itemId}: ${reason}`)
+  writeIfNamed(gradescope, () => formatGradescopeFailure('the grader stopped before it had a result'))
+  if (metadata !== undefined && gradescope === undefined) refuse('--metadata', 'this option needs --gradescope')
+  const input = await readTeacherInput(assignment.id, options)
+  const { files, unreadable } = readHandInFiles(paths)
+  const marks = await markHandIns(assignment, files, { ...LOADING, ...input })
+  const grades = toClassGrades(assignment, { ...marks, rejected: [...unreadable, ...marks.rejected] })
+  for (const warning of listResultWarnings(grades)) warn(warning)
+  if (gradescope !== undefined) {
+    const student = marks.students.length === 1 ? marks.students[0] : undefined
+    const difference = student && (await checkGradescopeIdentity(student.handIn.student, submission, metadata))
+    if (difference) warn(difference)
+    writeIfNamed(gradescope, () => formatGradescopeResults(assignment, grades, difference))
+  }
+  writeIfNamed(options.csv, () => formatGradebookCsv(assignment, grades))
+  writeIfNamed(options.gradebook, () => {
+    const { text, warnings } = formatPlatformGradebook(assignment, marks, column)
+    for (const warning of warnings) warn(warning)
+    return text
+  })
+  writeIfNamed(options.feedback, () => createFeedbackZip(assignment, marks.students))
+  await writeJsonLine(grades)
+}
+
+async function readTeacherInput(assignmentId: string, options: CliOptionValues): Promise<TeacherInput> {
+  const { decisions: decisionsFile, roster: rosterFile, column } = options
+  const decisions =
+    decisionsFile === undefined
+      ? undefined
+      : getValueOrThrow(
+          decisionsFile,
+          readDecisions(await readInputBytes(decisionsFile, MAX_DECISIONS_BYTES), assignmentId),
+        )
+  const roster =
+    rosterFile === undefined
+      ? undefined
+      : getValueOrThrow(rosterFile, readRoster(await readInputBytes(rosterFile, MAX_ROSTER_BYTES)))
+  if (column !== undefined) {
+    if (roster?.platform !== 'Canvas' || options.gradebook === undefined)
+      refuse('--column', 'this option needs --gradebook, and Canvas’s gradebook export as --roster')
+    if (findRosterColumns(roster, column).length !== 1)
+      refuse(
+        '--column',
+        `expected one column of the class list: ${roster.columns.map(({ title }) => `“${title}”`).join(', ') || 'it has none'}`,
+      )
+  }
+  return { decisions, roster }
+}
+
+function listResultWarnings({
+  students,
+  replaced = [],
+  cases = [],
+  missing = [],
+  lapsed = [],
+  warnings = [],
+}: ClassGrades): string[] {
   return [
     ...warnings,
     ...replaced.map(({ file, replacedBy }) => `${file} was replaced by a later download: ${replacedBy.join(', ')}`),
+    ...cases.map(({ text }) => `${text} This case needs your decision.`),
+    ...lapsed,
+    ...missing.map(({ name, id }) => `${name}${id === undefined ? '' : ` (${id})`} has no hand-in.`),
+    ...students.flatMap(({ id, late }) => (late ? `${id} handed in late.` : [])),
     ...students.flatMap(({ file, items }) =>
       items.flatMap(({ id, undecided, reason }) => (undecided ? `${file}: ${id} is undecided. ${reason}` : [])),
     ),

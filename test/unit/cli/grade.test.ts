@@ -54,3 +54,52 @@ test.each([
 ])('grade %j is invalid', (args, message) => {
   expect(grade(...args)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })
 })
+
+const write = (name: string, content: string) => writeFileSync(join(cwd, name), content)
+const read = (name: string) => readFileSync(join(cwd, name), 'utf8')
+const emptyHandIn = (student: string) =>
+  JSON.stringify({ schema: 'clusterscope-handin/1', assignment: 'assignment-chord', student, answers: {} })
+
+test('the decisions reach the class list and the feedback', () => {
+  const list = (mark: string) => `Student,ID,Section,Sheet (7)\nAda,3101,A,${mark}\nBo,3102,A,\n`
+  const adjustments = [{ student: 'Canvas 3101', points: 1.5, reason: 'Bonus' }]
+  write('list.csv', list(''))
+  write('ada_3101_90001_a.json', emptyHandIn('s1'))
+  write(
+    'd.json',
+    JSON.stringify({
+      schema: 'clusterscope-decisions/1',
+      assignment: 'assignment-chord',
+      answers: [],
+      adjustments,
+      cases: [],
+    }),
+  )
+  const options = '--decisions d.json --roster list.csv --column Sheet --gradebook out.csv --feedback f.zip'
+  const { status, stderr } = grade('assignment-chord', 'ada_3101_90001_a.json', ...options.split(' '))
+  expect({ status, stderr }).toEqual({ status: 0, stderr: 'Warning: Bo has no hand-in.\n' })
+  expect(read('out.csv')).toBe(list('1.5'))
+  expect(read('f.zip')).toMatch(/ada_3101_90001_feedback\.txt.*Bonus/s)
+})
+
+test('Gradescope gets its file even if the assignment is unusable', () => {
+  write('broken.json', '{')
+  expect(grade('broken.json', '.', '--gradescope', 'failed.json').status).toBe(2)
+  expect(JSON.parse(read('failed.json'))).toMatchObject({ score: 0, output: expect.stringContaining('unusable') })
+})
+
+test.each([
+  ['ada', false],
+  ['<s106>', true],
+])('Gradescope’s output is text, and compares the ID %s with the account', (id, differs) => {
+  mkdirSync(join(cwd, 'autograder', 'submission'), { recursive: true })
+  write('autograder/submission/a.json', emptyHandIn(id))
+  write(
+    'autograder/submission_metadata.json',
+    JSON.stringify({ users: [{ email: 'ada@example.edu', id: 1, name: 'Ada Lee' }] }),
+  )
+  grade('assignment-chord', 'autograder/submission', '--gradescope', 'r.json')
+  const results = JSON.parse(read('r.json'))
+  expect(results).toMatchObject({ output_format: 'text', test_output_format: 'text' })
+  expect(results.output.includes('differs from the Gradescope account')).toBe(differs)
+})
