@@ -11,7 +11,9 @@ export const findRosterColumns = ({ platform, columns }: Roster, title: string):
   columns.filter(
     (one) =>
       platform === 'Moodle' ||
-      [one.title, one.title.replace(CANVAS_ASSIGNMENT_NUMBER, '')].map(normalizeTitle).includes(normalizeTitle(title)),
+      [one.title, one.title.normalize('NFKC').replace(CANVAS_ASSIGNMENT_NUMBER, '')]
+        .map(normalizeTitle)
+        .includes(normalizeTitle(title)),
   )
 
 /** Both platforms write a maximum with two decimals, in the teacher's language. */

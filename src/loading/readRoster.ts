@@ -90,11 +90,14 @@ function readRows(table: RosterTable, layout: RosterLayout): ParsedInput<Roster>
       return refuse(`has ${row.cells.length} cells, but the header has ${header.cells.length}`)
     const name = layout.names.flatMap((column) => readCell(row, column) || []).join(', ')
     const identifier = readCell(row, layout.platformId)
-    // Above the students, Canvas lists each assignment's posting policy and maximum.
-    if (platform === 'Canvas' && identifier === '' && students.size === 0) {
-      const isMaximum = /^points possible$/i.test(name)
-      if (isMaximum) pointsPossible = row
-      if (isMaximum || name === '') continue
+    // Above the students, Canvas lists each assignment's posting policy, and its maximum under a translated label.
+    const hasNoId = [layout.platformId, ...layout.ids].every((column) => readCell(row, column) === '')
+    if (platform === 'Canvas' && hasNoId && students.size === 0) {
+      if (name === '') continue
+      if (pointsPossible === undefined) {
+        pointsPossible = row
+        continue
+      }
     }
     const { pattern, example } = PLATFORM_ID_FORMATS[platform]
     const platformId = pattern.exec(identifier)?.[1]
@@ -104,7 +107,7 @@ function readRows(table: RosterTable, layout: RosterLayout): ParsedInput<Roster>
     if (earlier) return refuse(`repeats the student of row ${earlier.row.number}`)
     if (layout.max !== undefined && !NUMBER.test(readCell(row, layout.max)))
       return refuse('has no maximum grade. In Moodle, set the assignment’s grade type to “Point”')
-    students.set(key, { key, name, row, ...readStudentDetails(row, name, layout) })
+    students.set(key, { key, name: name || key, row, ...readStudentDetails(row, name, layout) })
   }
   if (students.size === 0) return invalidInputResult('This class list has no students.')
   const columns = layout.grades.flatMap((index) => {
@@ -121,7 +124,7 @@ function readStudentDetails(row: CsvTableRow, name: string, layout: RosterLayout
   return {
     id: readCells(layout.ids)[0],
     aliases: [...new Set(values.flatMap((value) => [value, value.split('@')[0] || value]))],
-    isLate: LATE_STATUS.test(readCell(row, layout.status).normalize()),
+    isLate: LATE_STATUS.test(readCell(row, layout.status).normalize('NFKC')),
     isTestStudent: layout.platform === 'Canvas' && /^(?:student, test|test student)$/i.test(name),
   }
 }

@@ -25,7 +25,7 @@ function findCanvasLayout(header: readonly string[]): RosterLayout | undefined {
   const [platformId] = findColumns(header, /^id$/i)
   const [section] = findColumns(header, /^section$/i)
   if (names.length === 0 || platformId === undefined || section === undefined) return undefined
-  const ids = findColumns(header, /^sis[ _](?:user|login)[ _]id$/i)
+  const ids = [...findColumns(header, /^sis[ _]user[ _]id$/i), ...findColumns(header, /^sis[ _]login[ _]id$/i)]
   const aliases = findColumns(header, /^integration[ _]id$/i)
   const described = [...names, platformId, section, ...ids, ...aliases, ...findColumns(header, /^root[ _]account$/i)]
   const grades = [...header.keys()].filter((i) => header[i] !== '' && !described.includes(i))
@@ -46,13 +46,15 @@ function findMoodleLayout(header: readonly string[]): RosterLayout | undefined {
   const [max = grade + 1] = findColumns(titles, /^(?:maximum grade|bestwertung)$/)
   const [status] = findColumns(titles, /^(?:status|statut|estado|stato)$/)
   const ids = findColumns(titles, /^(?:id number|id-nummer|matrikelnummer|numéro d.identification|número de id)$/)
+  const known = [platformId, name, grade, max, status, ...ids]
+  // A site can add its own identity fields, which Moodle puts between the name and the status.
   const aliases = [...titles.keys()].filter(
-    (i) => (i < (status ?? grade) || titles[i]?.includes('mail')) && ![platformId, name, grade, max].includes(i),
+    (i) => !known.includes(i) && ((i > name && i < (status ?? grade)) || titles[i]?.includes('mail')),
   )
   return {
     platform: 'Moodle',
     platformId,
-    names: [name],
+    names: ids.includes(name) ? [] : [name],
     ids,
     aliases,
     grades: [grade],

@@ -215,6 +215,11 @@ describe('files for the platform', () => {
     expect(gradebook(marks, 'Sheet').text).toBe(canvas().replaceAll('\n', () => `,${added.shift()}\n`))
   })
 
+  test('Canvas’s row of maximums is found in any language', () => {
+    const { students, columns } = roster(canvas().replace('Points Possible', 'Mögliche Punkte'))
+    expect([students.length, columns.map(({ max }) => max)]).toEqual([3, ['5.00', '2.50']])
+  })
+
   test('without a list, Canvas’s table has its own IDs in the column “ID”', async () => {
     const marks = await mark([file('one_3101_90001_a.json', '=A1'), file('mail.json', '3102')])
     expect(gradebook(marks).text.split('\r\n')).toEqual([
