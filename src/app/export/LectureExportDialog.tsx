@@ -10,6 +10,7 @@ import { captureLecture } from './captureLecture.ts'
 import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
 import { createSlideAndHandoutFormats, type ExportFormat, keepSpeakerNotesIf, nameForNotes } from './exportFormats.ts'
 import { useLectureToExport } from './openLectureExport.ts'
+import { createQuizChoice } from './quizOfLecture.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
 import { rasterizeForSlide } from './stageImage.ts'
 
@@ -18,7 +19,7 @@ export function LectureExportDialog(): ReactElement {
   const { lecture } = useLectureToExport()
   const [hasNotes, setHasNotes] = useState(false)
   return (
-    <Dialog title="Export lecture">
+    <Dialog title={lecture?.assignment ? 'Export assignment' : 'Export lecture'}>
       {lecture && (
         <ExportChoices title={lecture.title} choices={listChoices(lecture, hasNotes)}>
           <SpeakerNotesOptions hasNotes={hasNotes} onChange={setHasNotes} />
@@ -62,6 +63,7 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     hint: 'One interactive HTML file that works offline, without Python',
     formats: [nameForNotes(hasNotes, appFile)],
   }
+  const quiz = createQuizChoice(lecture)
   const screenCount = formatCountWithSeparators(listLectureScreens(lecture).length, 'screen')
   return [
     {
@@ -75,6 +77,7 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
       hint: 'A single file that presents the slides in any browser',
       formats: [nameForNotes(hasNotes, html)],
     },
+    ...(quiz ? [quiz] : []),
     // An assignment has answers, so only “Hand out…” puts it into the app.
     ...(lecture.assignment ? [] : [app]),
     {

@@ -21,15 +21,16 @@ import type { ProblemVariants } from './variants.ts'
  */
 export function formatMoodleXml(groups: readonly ProblemVariants[]): string {
   const questions = groups.flatMap(({ type, problems }) => [
-    formatCategory(type),
+    formatMoodleCategory([type.topic, type.title]),
     ...problems.map((problem) => formatQuestion(type, problem)),
   ])
   return formatXmlDocument(wrapInXmlElement('quiz', ...questions))
 }
 
-function formatCategory({ topic, title }: ProblemType): string {
+/** Starts the category, below "Clusterscope", into which the following questions go. */
+export function formatMoodleCategory(names: readonly string[]): string {
   // A single slash starts a subcategory, so Moodle doubles a slash that is part of a name.
-  const path = ['$course$', 'Clusterscope', topic, title].map((name) => name.replaceAll('/', '//')).join('/')
+  const path = ['$course$', 'Clusterscope', ...names].map((name) => name.replaceAll('/', '//')).join('/')
   return formatXmlElement(
     'question',
     { type: 'category' },

@@ -7,14 +7,37 @@ import { createQtiQuestion, type QtiQuestion } from './qtiQuestion.ts'
 const RESPONSE_ID = 'response1'
 const FEEDBACK_ID = 'general_fb'
 
+/** The input field of an item, and the answers that it accepts. */
+export interface QtiInput extends Pick<QtiQuestion, 'options' | 'acceptedAnswers'> {
+  readonly type: QtiQuestion['type'] | 'multiple_answers_question' | 'essay_question'
+  readonly hasHtmlOptions?: boolean
+  readonly tolerance?: number | undefined
+}
+
+interface QtiItemText {
+  readonly ident: string
+  readonly title: string
+  readonly points: number
+  readonly html: string
+  readonly solutionHtml: string
+}
+
 /** Writes a problem as a QTI item that is worth one point. */
 export function formatQtiItem(problem: PracticeProblem, title: string, figureHtml: string): string {
   const ident = `clusterscope_${problem.type.replaceAll('-', '_')}_${problem.seed}`
   const question = createQtiQuestion(problem)
+  const html = [formatPromptHtml(problem), figureHtml, question.instructionsHtml].join('\n')
+  return formatQtiQuestionItem({ ident, title, points: 1, html, solutionHtml: formatSolutionHtml(problem) }, question)
+}
+
+export function formatQtiQuestionItem(
+  { ident, title, points, html, solutionHtml }: QtiItemText,
+  question: QtiInput,
+): string {
   const optionIdOf = (option: string) => `${ident}_option_${question.options.indexOf(option)}`
   const metadata = {
     question_type: question.type,
-    points_possible: '1',
+    points_possible: points,
     original_answer_ids: question.options.map(optionIdOf).join(','),
     assessment_question_identifierref: `${ident}_question`,
   }
@@ -25,7 +48,6 @@ export function formatQtiItem(problem: PracticeProblem, title: string, figureHtm
       formatXmlTextElement('fieldentry', entry),
     ),
   )
-  const html = [formatPromptHtml(problem), figureHtml, question.instructionsHtml].join('\n')
   return formatXmlElement(
     'item',
     { ident, title },
@@ -35,7 +57,7 @@ export function formatQtiItem(problem: PracticeProblem, title: string, figureHtm
     formatXmlElement(
       'itemfeedback',
       { ident: FEEDBACK_ID },
-      wrapInXmlElement('flow_mat', formatMaterial(formatSolutionHtml(problem))),
+      wrapInXmlElement('flow_mat', formatMaterial(solutionHtml)),
     ),
   )
 }
@@ -43,11 +65,15 @@ export function formatQtiItem(problem: PracticeProblem, title: string, figureHtm
 const formatMaterial = (text: string, texttype = 'text/html'): string =>
   wrapInXmlElement('material', formatXmlTextElement('mattext', text, { texttype }))
 
-function formatInput({ type, options }: QtiQuestion, optionIdOf: (option: string) => string): string {
-  const response = { ident: RESPONSE_ID, rcardinality: 'Single' }
-  if (type === 'multiple_choice_question') {
+function formatInput({ type, options, hasHtmlOptions }: QtiInput, optionIdOf: (option: string) => string): string {
+  const response = { ident: RESPONSE_ID, rcardinality: type === 'multiple_answers_question' ? 'Multiple' : 'Single' }
+  if (options.length > 0) {
     const labels = options.map((option) =>
-      formatXmlElement('response_label', { ident: optionIdOf(option) }, formatMaterial(option, 'text/plain')),
+      formatXmlElement(
+        'response_label',
+        { ident: optionIdOf(option) },
+        formatMaterial(option, hasHtmlOptions ? 'text/html' : 'text/plain'),
+      ),
     )
     return formatXmlElement('response_lid', response, wrapInXmlElement('render_choice', ...labels))
   }
@@ -56,7 +82,7 @@ function formatInput({ type, options }: QtiQuestion, optionIdOf: (option: string
   return formatXmlElement('response_str', response, formatXmlElement('render_fib', { fibtype }, label))
 }
 
-function formatScoring(question: QtiQuestion, optionIdOf: (option: string) => string): string {
+function formatScoring(question: QtiInput, optionIdOf: (option: string) => string): string {
   const score = { varname: 'SCORE', vartype: 'Decimal', minvalue: 0, maxvalue: 100 }
   return wrapInXmlElement(
     'resprocessing',
@@ -72,18 +98,32 @@ function formatScoring(question: QtiQuestion, optionIdOf: (option: string) => st
       { continue: 'No' },
       // If one condition has several `varequal` elements, Canvas accepts an answer that matches any of them.
       wrapInXmlElement('conditionvar', ...formatAnswerTests(question, optionIdOf)),
-      formatXmlTextElement('setvar', 100, { action: 'Set', varname: 'SCORE' }),
+      ...(question.type === 'essay_question'
+        ? []
+        : [formatXmlTextElement('setvar', 100, { action: 'Set', varname: 'SCORE' })]),
     ),
   )
 }
 
-function formatAnswerTests({ type, acceptedAnswers }: QtiQuestion, optionIdOf: (option: string) => string): string[] {
+function formatAnswerTests(question: QtiInput, optionIdOf: (option: string) => string): string[] {
+  const { type, options, acceptedAnswers, tolerance = 0 } = question
+  if (type === 'essay_question') return [formatXmlElement('other', {})]
+  if (type === 'multiple_answers_question') {
+    const tests = options.map((option) => {
+      const isSelected = formatXmlTextElement('varequal', optionIdOf(option), { respident: RESPONSE_ID })
+      return acceptedAnswers.includes(option) ? isSelected : wrapInXmlElement('not', isSelected)
+    })
+    return [wrapInXmlElement('and', ...tests)]
+  }
   return acceptedAnswers.map((answer) => {
     const compare = (operator: string, value = answer) =>
       formatXmlTextElement(operator, value, { respident: RESPONSE_ID })
     if (type === 'multiple_choice_question') return compare('varequal', optionIdOf(answer))
     if (type === 'short_answer_question') return compare('varequal')
     // Besides equality, test "at least and at most the answer". That test is numeric, so it also accepts 3.0 for 3.
-    return wrapInXmlElement('or', compare('varequal'), wrapInXmlElement('and', compare('vargte'), compare('varlte')))
+    const formatBound = (sign: number) =>
+      tolerance === 0 ? answer : String(Number((Number(answer) + sign * tolerance).toPrecision(15)))
+    const range = wrapInXmlElement('and', compare('vargte', formatBound(-1)), compare('varlte', formatBound(1)))
+    return wrapInXmlElement('or', compare('varequal'), range)
   })
 }

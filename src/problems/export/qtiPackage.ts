@@ -13,36 +13,49 @@ import { formatProblemExportTitle, type ProblemVariants } from './variants.ts'
  */
 const FILE_DATE = '2000-01-01T12:00:00'
 
+/** In a question, the URL of a file of the package starts with this placeholder. */
+export const QTI_FILE_BASE = '%24IMS-CC-FILEBASE%24'
+
 /** Creates a QTI 1.2 zip with one quiz. The quiz gives each student one random variant of each problem type. */
 export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array<ArrayBuffer> {
   const title = formatProblemExportTitle(groups.map(({ type }) => type))
-  const images: Record<string, string> = {}
+  const images: Record<string, Uint8Array> = {}
   const sections = groups.map(({ type, problems }) => {
     const items = problems.map((problem) => {
       // Pictures become course files, which students may be able to browse. So the package has no picture of a
       // solution, and a file name does not reveal the seed.
       const figure = problem.draw()
       const svg = formatFigureSvg(figure)
-      const path = `images/${hashText(svg)}.svg`
-      images[path] = svg
-      const figureHtml = formatFigureImageHtml(figure, `%24IMS-CC-FILEBASE%24/${path}`)
+      const path = `images/${hashQtiContent(svg)}.svg`
+      images[path] = strToU8(svg)
+      const figureHtml = formatFigureImageHtml(figure, `${QTI_FILE_BASE}/${path}`)
       return formatQtiItem(problem, `${type.title}, seed ${problem.seed}`, figureHtml)
     })
     return formatRandomSection(formatProblemExportTitle([type]), items)
   })
+  return zipQtiQuiz(title, sections, groups.length, images)
+}
+
+/** Packs one quiz. Each of its `sections` is an item or a group of items, and `images` has the files by their paths. */
+export function zipQtiQuiz(
+  title: string,
+  sections: readonly string[],
+  points: number,
+  images: Readonly<Record<string, Uint8Array>>,
+): Uint8Array<ArrayBuffer> {
   // A platform can overwrite a quiz that has the same identifier, so the identifier depends on the content.
-  const id = `clusterscope_${hashText(sections.join(''))}`
+  const id = `clusterscope_${hashQtiContent(sections.join(''))}`
   const files = {
     'imsmanifest.xml': formatManifest(id, Object.keys(images)),
     [`${id}/${id}.xml`]: formatAssessment(id, title, sections),
-    [`${id}/assessment_meta.xml`]: formatQuizSettings(id, title, groups.length),
-    ...images,
+    [`${id}/assessment_meta.xml`]: formatQuizSettings(id, title, points),
   }
   const entries = Object.entries(files).map(([path, text]) => [path, strToU8(text)])
-  return zipSync(Object.fromEntries(entries), { mtime: FILE_DATE })
+  return zipSync({ ...Object.fromEntries(entries), ...images }, { mtime: FILE_DATE })
 }
 
-const hashText = (text: string): string => bytesToHex(sha256(strToU8(text))).slice(0, 16)
+export const hashQtiContent = (content: string | Uint8Array): string =>
+  bytesToHex(sha256(typeof content === 'string' ? strToU8(content) : content)).slice(0, 16)
 
 function formatRandomSection(title: string, items: readonly string[]): string {
   const selection = wrapInXmlElement(
@@ -50,7 +63,7 @@ function formatRandomSection(title: string, items: readonly string[]): string {
     formatXmlTextElement('selection_number', 1),
     wrapInXmlElement('selection_extension', formatXmlTextElement('points_per_item', 1)),
   )
-  const ident = `clusterscope_group_${hashText(items.join(''))}`
+  const ident = `clusterscope_group_${hashQtiContent(items.join(''))}`
   return formatXmlElement('section', { ident, title }, wrapInXmlElement('selection_ordering', selection), ...items)
 }
 

@@ -26,7 +26,7 @@ export const expectsListOfNumbers = ({ input }: ProblemPart): boolean => input.k
 
 /** Writes the right value of a part as a student types it. A set is in increasing order. */
 export function formatCorrectAnswerAsInputText(
-  { input, expected }: ProblemPart,
+  { input, expected }: Pick<ProblemPart, 'input' | 'expected'>,
   { separator, brackets: [open = '', close = ''] = '' }: ListNotation = { separator: ', ' },
 ): string {
   if (typeof expected !== 'object') return String(expected)

@@ -1,7 +1,8 @@
-import { ClipboardCheck, Download, Eye, FileDown, KeyRound, Link } from 'lucide-react'
+import { ClipboardCheck, Download, Eye, FileDown, FileOutput, KeyRound, Link } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { Dialog } from '../../dialogs/Dialog.tsx'
+import { openLectureExport } from '../../export/openLectureExport.ts'
 import { LinkRow } from '../../topic/LinkRow.tsx'
 import { openGrading } from '../results/openGrading.ts'
 import { openAsStudent } from '../student/openAsStudent.ts'
@@ -70,6 +71,12 @@ export function HandOutActions({ assignment, onAction }: { assignment: LectureDo
         label="Save the teacher’s file"
         hint="It holds the answers, and you need it for grading."
         onClick={act(saveTeacherFile)}
+      />
+      <LinkRow
+        Icon={FileOutput}
+        label="Export as a quiz or slides…"
+        hint="Put the questions into Moodle or Canvas, or print them."
+        onClick={act(openLectureExport)}
       />
       <LinkRow
         Icon={Eye}
