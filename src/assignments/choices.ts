@@ -44,3 +44,19 @@ export const describeCorrectAnswer = ({ choices, select_all, entry }: Question):
   entry
     ? describeCorrectEntry(entry)
     : choices.flatMap(({ text, correct }) => (correct ? text : [])).join(select_all ? '; ' : ' or ')
+
+/** Lists the choices that an untrusted answer names, in the order of the question. */
+export function listChosenChoices(question: Question, answer: unknown): QuestionChoice[] {
+  const named = (listAnswerTexts(answer) ?? []).map((text) => findChosenChoice(question, text))
+  return question.choices.filter((choice) => named.includes(choice))
+}
+
+/** Lists the texts of an untrusted answer that name no choice of the question. */
+export const listUnknownChoiceTexts = (question: Question, answer: unknown): string[] =>
+  (listAnswerTexts(answer) ?? []).filter((text) => findChosenChoice(question, text) === undefined)
+
+/** Returns the answer to "select all that apply" after the student has selected or deselected one choice. */
+export function toggleChoice(question: Question, answer: unknown, toggled: QuestionChoice): string[] {
+  const chosen = listChosenChoices(question, answer)
+  return question.choices.filter((choice) => chosen.includes(choice) !== (choice === toggled)).map(({ text }) => text)
+}

@@ -2,7 +2,7 @@ import type { Question, QuestionChoice } from '../engine/lecture/lectureKeyStep.
 import { describeCorrectEntry, type QuestionEntry } from '../engine/lecture/questionEntry.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import { formatOwnEntryValue, isOwnEntryCorrect, parseOwnEntry } from '../problems/ownEntry.ts'
-import { findChosenChoice, isCorrectSelection, listAnswerTexts } from './choices.ts'
+import { isCorrectSelection, listAnswerTexts, listChosenChoices, listUnknownChoiceTexts } from './choices.ts'
 import type { AnswerVerdict } from './grades.ts'
 import { DAMAGED_ANSWER_TEXT } from './taskSetup.ts'
 
@@ -21,12 +21,12 @@ export function gradeQuestion(question: Question, answer: unknown): AnswerVerdic
     return { share: 0, undecided: true, answer: texts.join('; '), reason }
   }
   if (question.entry) return gradeEntry(question.claim, question.entry, texts.join(''))
-  const unknown = texts.find((text) => findChosenChoice(question, text) === undefined)
+  const [unknown] = listUnknownChoiceTexts(question, texts)
   if (unknown !== undefined) {
     const reason = `The question has no choice ${quoteUserInput(unknown)}. It may have been edited since.`
     return { share: 0, undecided: true, answer: texts.map(quoteUserInput).join('; '), reason }
   }
-  const chosen = question.choices.filter((choice) => texts.some((text) => findChosenChoice(question, text) === choice))
+  const chosen = listChosenChoices(question, texts)
   const earlierWordings = texts
     .filter((text) => !chosen.some((choice) => choice.text === text))
     .map((text) => `Your choice had the earlier wording “${text}”.`)

@@ -1,5 +1,6 @@
 import type { LectureDocument, LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts'
 import type { LectureTask, QuestionChoice, TextScreenBody } from '../../engine/lecture/lectureKeyStep.ts'
+import { describeEntryNotation, toAnswerChoice } from '../../engine/lecture/questionEntry.ts'
 import type { TextLayout } from '../../engine/lecture/screenTextLayout.ts'
 import { withChallengeDefaults, withTaskSettings } from '../../engine/lecture/task.ts'
 import { valueAtResultPath } from '../../engine/run/resultSnapshot.ts'
@@ -15,6 +16,10 @@ export interface SlideContent extends Omit<TextScreenBody, 'image'> {
   readonly image?: (ElementSize & NonNullable<TextScreenBody['image']>) | undefined
   readonly layout?: TextLayout
   readonly choices?: readonly QuestionChoice[] | undefined
+  /** Says how to answer, unless the student picks one choice. */
+  readonly instruction?: string | undefined
+  /** Whether `choices` holds only the answer to an entry, which appears when the answer is shown. */
+  readonly isTyped?: boolean | undefined
   /** `shown` marks the correct choices. `next` asks for one more slide that does so. */
   readonly answer?: 'shown' | 'next' | undefined
   /** Replaces the text on that slide. */
@@ -45,10 +50,12 @@ export async function readSlideContent(
       const question = findQuestionOfScreen(lecture, screen)
       if (question === undefined) return content
       const answer = question.isAnswerScreen ? 'shown' : question.hasAnswerScreen ? undefined : 'next'
-      const choices = question.choices.map((choice) =>
+      const { entry, select_all } = question
+      const choices = (entry ? [toAnswerChoice(entry)] : question.choices).map((choice) =>
         part.hasExplanations ? choice : { ...choice, explanation: undefined },
       )
-      return { ...content, choices, answer }
+      if (entry) return { ...content, choices, answer, instruction: describeEntryNotation(entry), isTyped: true }
+      return { ...content, choices, answer, ...(select_all && { instruction: 'Select all that apply.' }) }
     }
     case 'task':
       return { ...content, ...(await readTask(keyStep.task, body, findLectureStopOfScreen(lecture, screen)?.scenario)) }

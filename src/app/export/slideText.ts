@@ -26,7 +26,7 @@ export const CODE_FONT = 'Courier New'
 const NESTED_ITEM_STYLE = { bullet: { indent: BULLET_INDENT, characterCode: '2013' }, indentLevel: 1 } as const
 
 function listParagraphs(
-  { paragraph, list = [], code, choices = [], answer }: SlideContent,
+  { paragraph, list = [], code, choices = [], answer, instruction, isTyped }: SlideContent,
   hasFormulas?: boolean,
 ): Paragraph[] {
   const muted = { color: EXPORT_COLORS.mutedText }
@@ -37,9 +37,10 @@ function listParagraphs(
       style: isNestedItem(item) ? NESTED_ITEM_STYLE : { bullet: { indent: BULLET_INDENT } },
     })),
     ...(code?.split('\n').map((line) => ({ parts: [line], style: { fontFace: CODE_FONT }, isCode: true })) ?? []),
+    ...(instruction && answer !== 'shown' ? [{ parts: [instruction], style: muted }] : []),
     ...choices.flatMap(({ text, correct, explanation }, i): Paragraph[] => {
-      const letter = `${formatChoiceLetter(i)}. `
-      if (answer !== 'shown') return [{ parts: ['', letter, text] }]
+      const letter = isTyped ? '' : `${formatChoiceLetter(i)}. `
+      if (answer !== 'shown') return isTyped ? [] : [{ parts: ['', letter, text] }]
       return correct
         ? [{ parts: ['', `${letter}${text} ✓`] }, ...(explanation ? [{ parts: [explanation] }] : [])]
         : [{ parts: [letter + text], style: muted }]
@@ -58,11 +59,11 @@ export interface SlideTextBox {
 
 /** Returns the text boxes of a slide. Prose, code and choices are side by side if they are on the lecture's screen. */
 export function layOutSlideText(content: SlideContent, area: PageRectangle, hasFormulas?: boolean): SlideTextBox[] {
-  const { paragraph, list, code, choices, answer, layout } = content
+  const { paragraph, list, code, choices, answer, instruction, isTyped, layout } = content
   const columns: SlideContent[] = [
     ...(paragraph || list?.length ? [{ paragraph, list }] : []),
     ...(code ? [{ code }] : []),
-    ...(choices ? [{ choices, answer }] : []),
+    ...(choices ? [{ choices, answer, instruction, isTyped }] : []),
   ]
   if (layout !== 'columns' || columns.length < 2)
     return [{ box: area, runs: formatSlideText(content, area, hasFormulas) }]

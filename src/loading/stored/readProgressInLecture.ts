@@ -17,8 +17,16 @@ export const lectureProgressSchema = v.object({
   current: v.string(),
   /** The title paths of the finished stops. */
   finished: v.array(v.string()),
-  /** For each question that the student has answered, its headline, the text of the choice and the question's ID. */
-  answers: v.array(v.object({ question: v.string(), choice: v.string(), id: v.optional(v.string()) })),
+  /** For each question that the student has answered, its headline, the chosen or typed text and the question's ID. */
+  answers: v.array(
+    v.object({
+      question: v.string(),
+      choice: v.string(),
+      /** For "select all that apply", the texts that `choice` joins. */
+      selected: v.optional(v.array(v.string())),
+      id: v.optional(v.string()),
+    }),
+  ),
   /** The ID in the file of the user's own lecture. */
   lectureId: v.optional(v.string()),
   /** The ID of the stop for each title path above. */
@@ -49,7 +57,12 @@ export interface ProgressInLecture {
   readonly finished: readonly string[]
   /** The finished stops that the author has since removed, or renamed in a file without IDs. */
   readonly removedStops: readonly { readonly path: string; readonly id: string | undefined }[]
-  readonly answers: { readonly question: string; readonly choice: string; readonly id: string }[]
+  readonly answers: {
+    readonly question: string
+    readonly choice: string
+    readonly selected?: string[]
+    readonly id: string
+  }[]
   readonly seenQuestions: readonly string[]
   readonly solvedTasks?: string[]
 }

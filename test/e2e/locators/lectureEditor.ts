@@ -26,7 +26,7 @@ export const editor = {
   stopSearch: byRole('searchbox', 'Search scenarios and pages'),
   stopChoices: (scope: Scope) => byRole('dialog', 'Add a stop')(scope).getByRole('listitem'),
   addTextItem: menuItem('Text screen'),
-  addQuestionItem: menuItem('Question with choices'),
+  addQuestionItem: menuItem(/^Question/),
   addPracticeItem: menuItem('Practice problem'),
   addLiveItem: menuItem('Live system…'),
   addExercise: (scope: Scope, subject: string) => button(subject)(scope),

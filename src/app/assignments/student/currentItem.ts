@@ -28,6 +28,8 @@ interface ItemControls {
   /** The numbers that the student can switch to, if the teacher has changed the numbers of an answered problem. */
   readonly otherNumbers: 'current' | 'earlier' | undefined
   save(answer: ItemAnswer): void
+  /** Changes the stored answer, which another tab may have changed since this tab showed it. */
+  changeAnswer(change: (old: unknown) => ItemAnswer): void
   saveVerdict(answer: ItemAnswer, meetsGoals: boolean): void
   saveEntry(index: number, text: string): void
   /** Shows the other numbers with their own entries, and keeps the entries on screen for a switch back. */
@@ -49,6 +51,8 @@ export function findItemOfScreen(lecture: LectureDocument, screen: LectureScreen
       ...createProblemActions(lecture.id, studentId, item),
       ...createCodeActions(lecture.id, studentId, item),
       save: (answer) => saveAnswers(lecture.id, studentId, { [item.id]: answer }),
+      changeAnswer: (change) =>
+        saveAnswers(lecture.id, studentId, { [item.id]: change(readWork(lecture.id, studentId).answers[item.id]) }),
       saveVerdict: (answer, meetsGoals) => saveVerdict(lecture.id, studentId, item, answer, meetsGoals),
     }
   )

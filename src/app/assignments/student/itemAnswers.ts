@@ -1,13 +1,14 @@
 import * as v from 'valibot'
-import { findChosenChoice } from '../../../assignments/choices.ts'
+import { listAnswerTexts } from '../../../assignments/choices.ts'
 import { type AssignmentItem, getSeedOfProblem, listAssignmentItems } from '../../../assignments/items.ts'
 import type { ItemAnswer, ProblemAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import type { ItemKind, QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { ItemKind } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findOwnProblem } from '../../../engine/lecture/lectureKeyStep.ts'
 import { type EntriesSummary, isEmptyEntry, summarizeEntries } from '../../../problems/entries.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { getLoadedProblem } from './loadedProblems.ts'
+import { findQuestionStatus, type QuestionStatus } from './questionStatus.ts'
 import { getVersionOfStop, readWork, type TypedCode } from './studentWork.ts'
 
 const questionAnswerSchema = v.union([v.string(), v.array(v.string())])
@@ -32,8 +33,10 @@ export type StudentItem<Kind extends ItemKind = ItemKind> = AssignmentItem<Kind>
 interface WorkOnItem {
   readonly number: number
   readonly answer: ItemAnswer | undefined
-  /** The choice that the answer to a question names. Undefined if the teacher has removed that choice. */
-  readonly choice: QuestionChoice | undefined
+  /** Undefined unless the item is a question with an answer. */
+  readonly questionStatus: QuestionStatus | undefined
+  /** The text in the field of a question, even if it is only spaces. */
+  readonly typedText: string
   /** The seed of the problem on screen. An answer keeps its numbers when the teacher changes those of the item. */
   readonly seed: number
   /** The student's entries for a problem whose own values the teacher has changed since. They are no longer an answer. */
@@ -50,7 +53,8 @@ interface WorkOnItem {
 export const isProblemAnswer = (answer: unknown): answer is ProblemAnswer => v.is(problemAnswerSchema, answer)
 
 export const isBlankAnswer = (answer: unknown): boolean =>
-  answer === undefined || (isProblemAnswer(answer) && answer.entries.every(isEmptyEntry))
+  answer === undefined ||
+  (isProblemAnswer(answer) ? answer.entries : listAnswerTexts(answer))?.every(isEmptyEntry) === true
 
 /** Whether an untrusted answer has the form that an item needs. */
 export function fitsItem({ kind }: AssignmentItem, answer: unknown): answer is ItemAnswer {
@@ -85,7 +89,8 @@ export function listStudentItems(assignment: LectureDocument, studentId: string)
       ...item,
       number: i + 1,
       answer,
-      choice: item.kind === 'question' ? findChosenChoice(item.keyStep, answer) : undefined,
+      questionStatus: item.kind === 'question' && answer ? findQuestionStatus(item.keyStep, answer) : undefined,
+      typedText: typeof stored === 'string' ? stored : '',
       seed,
       outdatedEntries: isOutdated && !isBlankAnswer(saved) ? saved.entries : undefined,
       entriesSummary: problem && isProblemAnswer(answer) ? summarizeEntries(problem, answer.entries) : undefined,

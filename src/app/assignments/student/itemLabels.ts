@@ -8,19 +8,21 @@ export const formatItemKind = ({ kind, points }: StudentItem): string =>
 
 export const formatItemTitle = ({ number, stop }: StudentItem): string => `${number}. ${stop.title}`
 
-export function isItemDone({ kind, answer, choice, entriesSummary, meetsGoals }: StudentItem): boolean {
+export function isItemDone({ kind, answer, questionStatus, entriesSummary, meetsGoals }: StudentItem): boolean {
   return {
-    question: choice !== undefined,
+    question: questionStatus === 'answered',
     task: answer !== undefined && meetsGoals === true,
     problem: entriesSummary?.status === 'complete',
   }[kind]
 }
 
 export function describeItemStatus(item: StudentItem): string {
-  const { kind, answer, choice, entriesSummary, meetsGoals, unsavedCode } = item
+  const { kind, answer, questionStatus, entriesSummary, meetsGoals, unsavedCode } = item
   if (answer === undefined) return unsavedCode ? 'Code has not run' : 'Not answered'
   return {
-    question: choice ? 'Answered' : 'Choose again',
+    question: { answered: 'Answered', outdated: 'Choose again', unreadable: 'Unreadable entry' }[
+      questionStatus ?? 'outdated'
+    ],
     task: meetsGoals === undefined ? 'Checking…' : meetsGoals ? 'Goals met' : 'Goals not met',
     problem: entriesSummary ? describeEntries(entriesSummary) : 'Checking…',
   }[kind]

@@ -1,4 +1,4 @@
-import { findChosenChoice } from '../../../assignments/choices.ts'
+import { listChosenChoices, listUnknownChoiceTexts } from '../../../assignments/choices.ts'
 import { isPersonalSeed, normalizeStudentId } from '../../../assignments/items.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
@@ -36,7 +36,10 @@ const isSameValue = (a: unknown, b: unknown): boolean => toCanonicalJson([a]) ==
 
 /** Two wordings of one choice are the same answer. */
 function isSameAnswer(item: StudentItem | undefined, a: unknown, b: unknown): boolean {
-  const interpret = (answer: unknown) => (item?.kind === 'question' && findChosenChoice(item.keyStep, answer)) || answer
+  const interpret = (answer: unknown) =>
+    item?.kind === 'question'
+      ? [listChosenChoices(item.keyStep, answer), listUnknownChoiceTexts(item.keyStep, answer)]
+      : answer
   return isSameValue(interpret(a), interpret(b))
 }
 

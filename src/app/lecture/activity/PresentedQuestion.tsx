@@ -1,6 +1,7 @@
 import { Check } from 'lucide-react'
 import { useEffect, useLayoutEffect, useRef } from 'react'
 import { formatChoiceLetter } from '../../../engine/lecture/lectureKeyStep.ts'
+import { describeEntryNotation, toAnswerChoice } from '../../../engine/lecture/questionEntry.ts'
 import { createFitContentRef } from '../../../ui/dom/fitContent.ts'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { useFooterControls } from '../../presenter/footerControlsStore.ts'
@@ -28,6 +29,12 @@ const INSTRUCTIONS = [
   'Raise your hand for your final choice.',
 ]
 
+const ENTRY_INSTRUCTIONS = [
+  'Write down your answer on your own.',
+  'Compare your answer with a neighbor’s.',
+  'Write down your final answer.',
+]
+
 /** The instruction goes before the answers become too small for the back row. Choices never continue on another screen. */
 const fitChoices = createFitContentRef([
   'large',
@@ -53,10 +60,14 @@ export function PresentedQuestion({
   hasExplanations: boolean
 }) {
   const { phase: stored, votes, isCounting = false } = useQuestionStates((states) => getQuestionState(question, states))
-  const { choices, isAnswerScreen, spokenQuestion } = question
+  const { entry, select_all, isAnswerScreen, spokenQuestion } = question
   const phase = isAnswerScreen ? REVEAL_PHASE : stored
   const isRevealed = phase === REVEAL_PHASE
-  const round = phase === VOTE_PHASE ? 0 : phase === SECOND_VOTE_PHASE ? 1 : undefined
+  // A typed answer has no choices for which hands could be counted.
+  const round = entry ? undefined : phase === VOTE_PHASE ? 0 : phase === SECOND_VOTE_PHASE ? 1 : undefined
+  const choices = entry
+    ? [isRevealed ? toAnswerChoice(entry) : { text: describeEntryNotation(entry) }]
+    : question.choices
   const classQuestion = phase === VOTE_PHASE && spokenQuestion
   const hasVotes = votes.some((counts) => countAllVotes(counts) > 0)
   const toggleCounting = () => updateQuestionState(question, { isCounting: !isCounting })
@@ -77,11 +88,12 @@ export function PresentedQuestion({
   })
   return (
     <div ref={fitChoices} className={styles.panel} data-phase={POLL_PHASES[phase]}>
-      <ol className={styles.choices} aria-label="Choices">
+      {select_all && <p className={styles.selectAll}>Select all that apply.</p>}
+      <ol className={styles.choices} aria-label={entry ? 'Answer' : 'Choices'} data-entry={entry?.kind}>
         {choices.map(({ text, correct, explanation }, choice) => (
           <li key={choice} data-verdict={isRevealed ? (correct ? 'correct' : 'other') : undefined}>
             <div className={styles.row}>
-              <span className={styles.letter}>{formatChoiceLetter(choice)}</span>
+              {!entry && <span className={styles.letter}>{formatChoiceLetter(choice)}</span>}
               <span className={styles.text} data-answer>
                 <TextWithFormulas text={text} />
               </span>
@@ -90,7 +102,7 @@ export function PresentedQuestion({
             {isRevealed && hasVotes && (
               <div className={styles.bars}>
                 {votes.map((counts, i) => (
-                  <VoteBar key={i} round={i} counts={counts} choice={choice} />
+                  <VoteBar key={i} round={i} counts={counts} choice={choice} selectsAll={select_all} />
                 ))}
               </div>
             )}
@@ -106,7 +118,7 @@ export function PresentedQuestion({
         <HandCounts key={round} question={question} round={round} counts={votes[round]} />
       ) : (
         <p className={styles.instruction} role="status" data-question={classQuestion ? true : undefined}>
-          <TextWithFormulas text={classQuestion || (INSTRUCTIONS[phase] ?? '')} />
+          <TextWithFormulas text={classQuestion || ((entry ? ENTRY_INSTRUCTIONS : INSTRUCTIONS)[phase] ?? '')} />
         </p>
       )}
     </div>
@@ -138,13 +150,22 @@ function HandCounts({ question, round, counts }: { question: LectureQuestion; ro
   )
 }
 
-function VoteBar({ round, counts, choice }: { round: number; counts: VoteCounts; choice: number }) {
-  const [count, total] = [counts[choice] ?? 0, countAllVotes(counts)]
+interface VoteBarProps {
+  readonly round: number
+  readonly counts: VoteCounts
+  readonly choice: number
+  readonly selectsAll: boolean | undefined
+}
+
+function VoteBar({ round, counts, choice, selectsAll }: VoteBarProps) {
+  const count = counts[choice] ?? 0
+  // If a student may vote for several choices, the size of the class is unknown, and so is each choice's share.
+  const total = selectsAll ? Math.max(0, ...Object.values(counts).map((other = 0) => other)) : countAllVotes(counts)
   if (total === 0) return null
   const share = `${Math.round((100 * count) / total)}%`
   return (
     <p className={styles.bar} data-round={round}>
-      Vote {round + 1}: {count} ({share})
+      Vote {round + 1}: {selectsAll ? count : `${count} (${share})`}
       <i style={{ width: share }} />
     </p>
   )

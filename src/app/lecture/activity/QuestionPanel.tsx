@@ -20,6 +20,7 @@ import {
   updateQuestionState,
   useQuestionStates,
 } from './questionState.ts'
+import { SubmittedQuestion } from './SubmittedQuestion.tsx'
 import { useScrollToExplanation } from './useScrollToExplanation.ts'
 
 interface QuestionPanelProps {
@@ -28,7 +29,7 @@ interface QuestionPanelProps {
   readonly hasExplanations?: boolean
 }
 
-/** The choices of a question. A student answers it directly, and a class goes through peer instruction. */
+/** The choices or the field of a question. A student answers it directly, and a class goes through peer instruction. */
 export function QuestionPanel({ question, hasExplanations = true }: QuestionPanelProps) {
   const item = useItemOnScreen()
   const isPresenting = useIsPresenting()
@@ -46,12 +47,11 @@ export function QuestionPanel({ question, hasExplanations = true }: QuestionPane
   }
 }
 
-const REVEAL_WARNING = 'Choose an answer, or press → to reveal it'
 /** A choice of this length fits into two lines in half the width of a phone. */
 const MAX_COMPACT_LENGTH = 26
 
 function StudiedQuestion({ question }: { question: LectureQuestion }) {
-  const { id, claim, choices, isAnswerScreen, hasAnswerScreen } = question
+  const { id, claim, entry, select_all, isAnswerScreen } = question
   const isStudying = useIsStudying()
   const hasFormulas = useHasFormulas()
   useEffect(() => {
@@ -59,6 +59,32 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
   }, [id, isStudying])
   const screen = useLecture((lecture) => lecture.screen)
   const isWarned = useRevealWarning((warning) => warning.screen === screen)
+  const prompt = select_all ? 'Select all that apply' : entry ? 'Type your answer' : undefined
+  const isSubmitted = useQuestionStates((states) => getQuestionState(question, states).submitted !== undefined)
+  return (
+    <div className={styles.panel}>
+      <h2
+        className={styles.heading}
+        data-warning={isWarned || undefined}
+        aria-live={isAnswerScreen ? undefined : 'polite'}
+      >
+        {isAnswerScreen ? (
+          <TextWithFormulas text={changeOutsideFormulas(claim, hasFormulas, findLastSentence)} />
+        ) : isWarned ? (
+          `${prompt ?? 'Choose an answer'}, or press → to reveal ${prompt ? 'the solution' : 'it'}`
+        ) : isSubmitted && !question.hasAnswerScreen ? (
+          'Solution'
+        ) : (
+          (prompt ?? 'Make a prediction')
+        )}
+      </h2>
+      {prompt ? <SubmittedQuestion question={question} /> : <SingleChoiceQuestion question={question} />}
+    </div>
+  )
+}
+
+function SingleChoiceQuestion({ question }: { question: LectureQuestion }) {
+  const { choices, isAnswerScreen, hasAnswerScreen } = question
   const pickedNow = useQuestionStates((states) => getQuestionState(question, states).picked)
   const stored = findStudiedAnswer(useOpenLectureProgress(), question)
   const picked = pickedNow ?? choices.findIndex(({ text }) => text === stored?.choice)
@@ -76,20 +102,7 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
     if (hasAnswerScreen) stepThroughLecture(1)
   }
   return (
-    <div className={styles.panel}>
-      <h2
-        className={styles.heading}
-        data-warning={isWarned || undefined}
-        aria-live={isAnswerScreen ? undefined : 'polite'}
-      >
-        {isAnswerScreen ? (
-          <TextWithFormulas text={changeOutsideFormulas(claim, hasFormulas, findLastSentence)} />
-        ) : isWarned ? (
-          REVEAL_WARNING
-        ) : (
-          'Make a prediction'
-        )}
-      </h2>
+    <>
       <ol ref={list} className={styles.choices} aria-label="Choices" data-two-columns={isCompact || undefined}>
         {choices.map(({ text, correct, explanation }, i) => {
           const verdict = isRevealed ? (correct ? 'correct' : i === picked ? 'wrong' : 'other') : undefined
@@ -135,7 +148,7 @@ function StudiedQuestion({ question }: { question: LectureQuestion }) {
           />
         )}
       </p>
-    </div>
+    </>
   )
 }
 

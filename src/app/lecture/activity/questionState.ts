@@ -1,15 +1,14 @@
 import { create } from 'zustand'
+import type { QuestionAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument, LectureScreen } from '../../../engine/lecture/lecture.ts'
-import type { QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
+import type { Question } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findKeyStepOfScreen, findScreenOutsideKeyStep } from '../lectureScreens.ts'
 
 /** The question that a screen asks or answers. */
-export interface LectureQuestion {
+export interface LectureQuestion extends Question {
   readonly id: string
   /** The screen that asks the question. */
   readonly screen: LectureScreen
-  readonly claim: string
-  readonly choices: readonly QuestionChoice[]
   /** The screen's own question to the class, which has no choices. */
   readonly spokenQuestion: string | undefined
   /** Whether the screen comes after the question and shows its answer. */
@@ -22,10 +21,10 @@ export function findQuestionOfScreen(lecture: LectureDocument, screen: LectureSc
   const keyStep = findKeyStepOfScreen(lecture, screen)
   switch (keyStep?.kind) {
     case 'question': {
-      const { id = '', claim, choices, question: spokenQuestion } = keyStep
+      const { id = '', claim, choices, select_all, entry, question: spokenQuestion } = keyStep
       const next = findScreenOutsideKeyStep(lecture, screen, 1)
       const hasAnswerScreen = next !== undefined && findKeyStepOfScreen(lecture, next)?.kind === 'answer'
-      return { id, screen, claim, choices, spokenQuestion, isAnswerScreen: false, hasAnswerScreen }
+      return { id, screen, claim, choices, select_all, entry, spokenQuestion, isAnswerScreen: false, hasAnswerScreen }
     }
     case 'answer': {
       const previous = findScreenOutsideKeyStep(lecture, screen, -1)
@@ -57,7 +56,13 @@ export interface QuestionState {
   readonly votes: readonly [first: VoteCounts, second: VoteCounts]
   /** The index of the student's choice. */
   readonly picked?: number
+  /** The typed text or the selected choices that the student is working on. */
+  readonly draft?: QuestionAnswer
+  /** The draft that the student has submitted. */
+  readonly submitted?: QuestionAnswer
 }
+
+export const hasStudentAnswered = ({ picked, submitted }: QuestionState): boolean => (picked ?? submitted) !== undefined
 
 const UNANSWERED: QuestionState = { phase: VOTE_PHASE, votes: [{}, {}] }
 
@@ -65,8 +70,8 @@ const UNANSWERED: QuestionState = { phase: VOTE_PHASE, votes: [{}, {}] }
 export const useQuestionStates = create<Readonly<Record<string, QuestionState>>>()(() => ({}))
 
 /** The key is stored with the votes, so it must not say which choice is correct. */
-export const formatQuestionKey = ({ claim, choices }: LectureQuestion): string =>
-  JSON.stringify([claim, choices.map(({ text }) => text)])
+export const formatQuestionKey = ({ claim, choices, entry }: LectureQuestion): string =>
+  JSON.stringify([claim, entry?.kind ?? choices.map(({ text }) => text)])
 
 export const getQuestionState = (question: LectureQuestion, states = useQuestionStates.getState()): QuestionState =>
   states[formatQuestionKey(question)] ?? UNANSWERED
@@ -74,8 +79,8 @@ export const getQuestionState = (question: LectureQuestion, states = useQuestion
 /** Whether the answer is on screen. A class sees it in the last phase of the poll, and a student after choosing. */
 export function isAnswerRevealed(question: LectureQuestion, isPresenting: boolean): boolean {
   if (question.hasAnswerScreen) return question.isAnswerScreen
-  const { phase, picked } = getQuestionState(question)
-  return isPresenting ? phase === REVEAL_PHASE : picked !== undefined
+  const state = getQuestionState(question)
+  return isPresenting ? state.phase === REVEAL_PHASE : hasStudentAnswered(state)
 }
 
 export function updateQuestionState(question: LectureQuestion, change: Partial<QuestionState>): void {

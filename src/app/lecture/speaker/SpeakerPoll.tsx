@@ -25,8 +25,12 @@ export function SpeakerPoll({
   return (
     <section className={styles.poll} aria-label="Votes" onBlur={() => setTyped(undefined)}>
       <PollPhaseButtons phase={question.isAnswerScreen ? REVEAL_PHASE : phase} onSelect={connection.startPollPhase} />
-      <span>Vote 1</span>
-      <span>Vote 2</span>
+      {!question.entry && (
+        <>
+          <span>Vote 1</span>
+          <span>Vote 2</span>
+        </>
+      )}
       {question.choices.map(({ text }, choice) => (
         <div key={choice}>
           <p>

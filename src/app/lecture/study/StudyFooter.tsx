@@ -24,7 +24,12 @@ import { readStudentId } from '../../assignments/student/studentWork.ts'
 import { findFinalTry } from '../../practice/practiceProgress.ts'
 import { usePracticeProgress } from '../../practice/practiceStore.ts'
 import { runStepKey } from '../../presenter/PresenterFooter.tsx'
-import { findQuestionOfScreen, getQuestionState, useQuestionStates } from '../activity/questionState.ts'
+import {
+  findQuestionOfScreen,
+  getQuestionState,
+  hasStudentAnswered,
+  useQuestionStates,
+} from '../activity/questionState.ts'
 import { findKeyStepOfScreen, findScreenOutsideKeyStep } from '../lectureScreens.ts'
 import { findLectureStopOfScreen, useLecture } from '../lectureStore.ts'
 import { showScreenOfOpenLecture } from '../showScreenOfOpenLecture.ts'
@@ -75,7 +80,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   useEffect(() => recordCurrentStop(isFinished), [stop, isFinished])
   const question = isQuestionKind(kind) ? findQuestionOfScreen(lecture, screen) : undefined
   const isUnanswered = useQuestionStates(
-    (states) => question !== undefined && getQuestionState(question, states).picked === undefined,
+    (states) => question !== undefined && !hasStudentAnswered(getQuestionState(question, states)),
   )
   const item = useItemOnScreen()
   const isQuiet = item ? !isItemDone(item) : question ? isUnanswered : isOpen

@@ -3,7 +3,12 @@ import { isStudentCopy, type LectureScreen } from '../../../engine/lecture/lectu
 import { createArray } from '../../../engine/text/collections.ts'
 import { mainView } from '../../../store/view.ts'
 import { findStudiedAnswer } from '../../progress/lectureProgress.ts'
-import { findQuestionOfScreen, getQuestionState, type LectureQuestion } from '../activity/questionState.ts'
+import {
+  findQuestionOfScreen,
+  getQuestionState,
+  hasStudentAnswered,
+  type LectureQuestion,
+} from '../activity/questionState.ts'
 import { useLecture } from '../lectureStore.ts'
 import { readLectureProgress } from './recordStudy.ts'
 
@@ -30,7 +35,7 @@ export function findUnseenQuestionScreen(screen: LectureScreen): LectureScreen |
 export function wouldNextScreenRevealAnswer(screen: LectureScreen | undefined): boolean {
   const question = findStudiedQuestion(screen)
   return (
-    question?.hasAnswerScreen === true && !question.isAnswerScreen && getQuestionState(question).picked === undefined
+    question?.hasAnswerScreen === true && !question.isAnswerScreen && !hasStudentAnswered(getQuestionState(question))
   )
 }
 

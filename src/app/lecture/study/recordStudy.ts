@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { create } from 'zustand'
+import type { QuestionAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument, LectureStop } from '../../../engine/lecture/lecture.ts'
 import type { LectureKeyStep, TaskKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
@@ -16,6 +17,7 @@ import {
 import { studyProgressStore, useStudyProgress } from '../../progress/studyProgress.ts'
 import type { LectureQuestion } from '../activity/questionState.ts'
 import { findLectureStopOfScreen, USER_LECTURE_ID, useLecture } from '../lectureStore.ts'
+import { markStudiedAnswer, readStudiedAnswer } from './markStudiedAnswer.ts'
 
 /** @param id the URL path of the lecture's overview. */
 const toStudiedLecture = (id: string, lecture: LectureDocument): StudiedLecture => ({
@@ -58,15 +60,17 @@ export const recordSeenQuestion = (id: string): void =>
 
 /**
  * Only the first answer is stored, because its feedback reveals the correct choice. An answer is replaced only if the
- * lecture's author has since removed that choice.
+ * lecture's author has since changed the question so that it no longer fits. A written answer has no verdict to remember.
  */
-export const recordStudiedAnswer = (question: LectureQuestion, choice: string): void =>
+export const recordStudiedAnswer = (question: LectureQuestion, given: QuestionAnswer): void =>
   record((progress) => {
     requestPersistentStorage()
     const first = findStudiedAnswer(progress, question)
-    if (first !== undefined && question.choices.some(({ text }) => text === first.choice)) return {}
+    const hasFirstAnswer = first !== undefined && markStudiedAnswer(question, readStudiedAnswer(first)) !== undefined
+    if (hasFirstAnswer || question.entry?.kind === 'written') return {}
+    const texts = typeof given === 'string' ? { choice: given } : { choice: given.join('; '), selected: [...given] }
     const others = progress.answers.filter((answer) => answer !== first)
-    return { answers: [...others, { question: question.claim, choice, id: question.id }] }
+    return { answers: [...others, { question: question.claim, ...texts, id: question.id }] }
   })
 
 /** The task that was solved last. */

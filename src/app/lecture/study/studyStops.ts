@@ -1,6 +1,7 @@
 import type { LectureDocument, LectureScreen, LectureStop } from '../../../engine/lecture/lecture.ts'
-import type { LectureKeyStep, QuestionChoice } from '../../../engine/lecture/lectureKeyStep.ts'
+import { toAnswerChoice } from '../../../engine/lecture/questionEntry.ts'
 import { findStudiedAnswer, type LectureStudyProgress } from '../../progress/lectureProgress.ts'
+import { markStudiedAnswer, readStudiedAnswer } from './markStudiedAnswer.ts'
 
 export interface StudyStop {
   readonly stop: LectureStop
@@ -25,26 +26,17 @@ export function numberStudyScreen(stops: readonly StudyStop[], stop: LectureStop
 
 export type StudiedAnswer = ReturnType<typeof listStudiedAnswers>[number]
 
-/** Lists the student's first answers in the order of the lecture. A choice that the author has changed is omitted. */
+/** Lists the student's first answers in the order of the lecture. An answer that no longer fits its question is omitted. */
 export function listStudiedAnswers(stops: readonly StudyStop[], progress: LectureStudyProgress | undefined) {
   return stops.flatMap(({ stop, screen }, i) =>
     stop.beats.flatMap((keyStep) => {
-      const choices = listChoicesToReview(keyStep)
-      return choices
-        .filter(({ text }) => text === findStudiedAnswer(progress, keyStep)?.choice)
-        .map((chosen) => ({ stopNumber: i + 1, screen, title: stop.title, claim: keyStep.claim, choices, chosen }))
+      const stored = findStudiedAnswer(progress, keyStep)
+      if (stored === undefined || keyStep.kind !== 'question') return []
+      const correct = markStudiedAnswer(keyStep, readStudiedAnswer(stored))
+      if (correct === undefined) return []
+      const choices = keyStep.entry ? [toAnswerChoice(keyStep.entry)] : keyStep.choices
+      const chosen = { text: stored.choice, correct }
+      return { stopNumber: i + 1, screen, title: stop.title, claim: keyStep.claim, choices, chosen }
     }),
   )
-}
-
-function listChoicesToReview(keyStep: LectureKeyStep): readonly QuestionChoice[] {
-  switch (keyStep.kind) {
-    case 'question':
-      return keyStep.choices
-    case 'plain':
-    case 'answer':
-    case 'task':
-    case 'problem':
-      return []
-  }
 }

@@ -77,7 +77,9 @@ export function AddToLectureMenu({
           {isAssignment ? 'Run or page…' : 'Stop…'}
         </AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_TEXT_STOP)}>{isAssignment ? 'Text' : 'Text screen'}</AppMenuItem>
-        <AppMenuItem onSelect={addStop(NEW_QUESTION_STOP)}>Question with choices</AppMenuItem>
+        <AppMenuItem hint="Choices, a number, a list or a written answer" onSelect={addStop(NEW_QUESTION_STOP)}>
+          Question
+        </AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_PRACTICE_STOP)}>Practice problem</AppMenuItem>
         {!isAssignment && <AppMenuItem onSelect={() => setQuery('Live system:')}>Live system…</AppMenuItem>}
         {!isAssignment && <AppMenuItem onSelect={choosePdfToImport}>Pages of a PDF…</AppMenuItem>}

@@ -24,7 +24,7 @@ import { HeadlineField } from './HeadlineField.tsx'
 import { KeyStepAssertionList } from './KeyStepAssertionList.tsx'
 import { KeyStepKindControl } from './KeyStepKindControl.tsx'
 import { PracticeProblemFields } from './PracticeProblemFields.tsx'
-import { QuestionChoiceFields } from './QuestionChoiceFields.tsx'
+import { QuestionFields } from './QuestionFields.tsx'
 import { TaskFields } from './TaskFields.tsx'
 import { TextBodyFields } from './TextBodyFields.tsx'
 
@@ -141,7 +141,7 @@ function FieldsOfKind({ stop, keyStep, analysis }: Pick<Props, 'stop' | 'keyStep
     case 'answer':
       return null
     case 'question':
-      return <QuestionChoiceFields id={keyStep.id} choices={keyStep.choices} />
+      return <QuestionFields id={keyStep.id} question={keyStep} />
     case 'task':
       return <TaskFields keyStep={keyStep} task={keyStep.task} analysis={analysis} />
     case 'problem':

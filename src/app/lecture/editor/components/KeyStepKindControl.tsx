@@ -2,6 +2,7 @@ import type { ScreenKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
 import { showDraftNotice } from '../draftNotice.ts'
 import { editDraft, undoDraftEdit, useEditorTerms } from '../editorStore.ts'
+import { nameEnteredAnswers } from '../model/answerKinds.ts'
 import { changeKindOfDraftKeyStep, type FieldsOfScreenKind } from '../model/draftEdits.ts'
 import { type DraftKeyStep, type DraftSection, followsQuestion } from '../model/lectureDraft.ts'
 import { NEW_QUESTION_CHOICES } from '../model/newScreens.ts'
@@ -21,7 +22,7 @@ type ChoosableKind = keyof typeof KINDS
 function nameRemovedWork(keyStep: DraftKeyStep): string | undefined {
   switch (keyStep.kind) {
     case 'question':
-      return keyStep.choices.some(({ text }) => text) ? 'choices' : undefined
+      return nameEnteredAnswers(keyStep)
     case 'task':
       return keyStep.task.goals && 'task'
     case 'plain':

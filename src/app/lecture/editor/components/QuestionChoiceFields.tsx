@@ -1,6 +1,7 @@
 import { findChosenChoice } from '../../../../assignments/choices.ts'
 import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { QuestionChoice } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { showInfoNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { editKeyStep } from '../editorStore.ts'
 import type { DraftItemId } from '../model/lectureDraft.ts'
@@ -8,17 +9,26 @@ import { EMPTY_QUESTION_CHOICE } from '../model/newScreens.ts'
 import styles from './EditorForm.module.css'
 import { LectureEditorFieldGroup, LectureEditorTextField, RemovePartButton } from './FormControls.tsx'
 
+interface Props {
+  readonly id: DraftItemId
+  readonly choices: readonly QuestionChoice[]
+  readonly selectsAll: boolean
+}
+
 /** The controls offer no way to leave a question with one choice, or without a correct choice. */
-export function QuestionChoiceFields({ id, choices }: { id: DraftItemId; choices: readonly QuestionChoice[] }) {
-  // Only a lecture file can have several correct choices.
+export function QuestionChoiceFields({ id, choices, selectsAll }: Props) {
   const hasSeveralCorrect = choices.filter(({ correct }) => correct).length > 1
-  const markCorrect = (index: number, isCorrect: boolean) =>
+  // A lecture file may also accept any one of several choices.
+  const allowsSeveral = selectsAll || hasSeveralCorrect
+  const markCorrect = (index: number, isCorrect: boolean) => {
+    if (!isCorrect && !hasSeveralCorrect) return void showInfoNotice('Mark another choice as correct first', [])
     editKeyStep(id, {
       choices: choices.map((choice, i) => ({
         ...choice,
-        correct: (i === index ? isCorrect : hasSeveralCorrect && choice.correct) || undefined,
+        correct: (i === index ? isCorrect : allowsSeveral && choice.correct) || undefined,
       })),
     })
+  }
   return (
     <LectureEditorFieldGroup title="Choices">
       {choices.map((choice, i) => {
@@ -35,7 +45,7 @@ export function QuestionChoiceFields({ id, choices }: { id: DraftItemId; choices
             )}
             <label className={styles.check}>
               <input
-                type={hasSeveralCorrect ? 'checkbox' : 'radio'}
+                type={allowsSeveral ? 'checkbox' : 'radio'}
                 name="correct-choice"
                 aria-label={`Correct: ${name}`}
                 checked={choice.correct === true}

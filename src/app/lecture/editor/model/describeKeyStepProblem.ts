@@ -1,3 +1,4 @@
+import { lacksCorrectAnswer } from '../../../../engine/lecture/questionEntry.ts'
 import { doAllResultChecksPass } from '../../../../engine/run/resultSnapshot.ts'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
 import { type DraftKeyStep, type DraftSection, followsQuestion } from './lectureDraft.ts'
@@ -18,6 +19,7 @@ export function describeKeyStepProblem(
   if (result && !doAllResultChecksPass(keyStep, result)) return 'A check fails'
   switch (kind) {
     case 'question':
+      if (keyStep.entry) return lacksCorrectAnswer(keyStep.entry) ? 'No correct answer' : undefined
       return keyStep.choices.some(({ text }) => text === '') ? 'A choice is empty' : undefined
     case 'task': {
       if (analysis === undefined || result === undefined) return undefined

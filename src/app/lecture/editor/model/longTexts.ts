@@ -1,7 +1,8 @@
 import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureDocument } from '../../../../engine/lecture/lecture.ts'
-import type { ScreenKind } from '../../../../engine/lecture/lectureKeyStep.ts'
+import type { LectureKeyStep, ScreenKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
+import type { EntryKind } from '../../../../engine/lecture/questionEntry.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
@@ -21,7 +22,7 @@ export const LECTURE_TEXT_LIMITS = {
 
 type NestedLimits = number | { readonly [field: string]: NestedLimits }
 
-const { paragraph, listItem, code, choice, explanation, goal, how } = LECTURE_SCREEN_LIMITS
+const { paragraph, listItem, code, choice, explanation, goal, how, unit, modelAnswer } = LECTURE_SCREEN_LIMITS
 
 const body = { paragraph, list: listItem, code, image: { alt: explanation } }
 
@@ -33,6 +34,19 @@ const NESTED_TEXT_LIMITS: Record<ScreenKind, NestedLimits> = {
   task: { body, task: { goals: { says: goal }, how, hints: explanation, success: explanation } },
   problem: {},
 }
+
+const ENTRY_TEXT_LIMITS: Record<EntryKind, NestedLimits> = {
+  number: { unit, explanation },
+  list: { explanation },
+  set: { explanation },
+  text: { correct: choice, explanation },
+  written: { correct: modelAnswer, explanation },
+}
+
+const getNestedTextLimits = (keyStep: LectureKeyStep): NestedLimits =>
+  keyStep.kind === 'question' && keyStep.entry
+    ? { body, entry: ENTRY_TEXT_LIMITS[keyStep.entry.kind] }
+    : NESTED_TEXT_LIMITS[keyStep.kind]
 
 interface TextField {
   /**
@@ -77,7 +91,7 @@ function mapTexts(lecture: LectureDocument, change: (text: string, field: TextFi
           const key = `Section ${i + 1}, stop ${j + 1}, key step ${k + 1}`
           return mapNested(
             mapFields(keyStep, limits.keyStep, path),
-            NESTED_TEXT_LIMITS[keyStep.kind],
+            getNestedTextLimits(keyStep),
             key,
             path,
           ) as typeof keyStep

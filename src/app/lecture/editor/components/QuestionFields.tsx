@@ -1,0 +1,53 @@
+import { useRef } from 'react'
+import { flushSync } from 'react-dom'
+import type { Question } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
+import { showDraftNotice } from '../draftNotice.ts'
+import { editKeyStep, undoDraftEdit } from '../editorStore.ts'
+import { type AnswerKind, changeAnswerKind, getAnswerKind, nameEnteredAnswers } from '../model/answerKinds.ts'
+import type { DraftItemId } from '../model/lectureDraft.ts'
+import styles from './EditorForm.module.css'
+import { QuestionChoiceFields } from './QuestionChoiceFields.tsx'
+import { QuestionEntryFields } from './QuestionEntryFields.tsx'
+
+const ANSWER_KIND_LABELS: Record<AnswerKind, string> = {
+  choice: 'One choice',
+  selectAll: 'Select all that apply',
+  number: 'Number',
+  list: 'Ordered list',
+  set: 'Set',
+  text: 'Short text',
+  written: 'Written',
+}
+
+/** The kind of answer that a question takes, and its choices or its correct answer. */
+export function QuestionFields({ id, question }: { id: DraftItemId; question: Question }) {
+  const { choices, entry, select_all } = question
+  const fields = useRef<HTMLDivElement>(null)
+  const change = (kind: AnswerKind) => {
+    if (kind === getAnswerKind(question)) return
+    const changed = changeAnswerKind(question, kind)
+    flushSync(() => editKeyStep(id, changed))
+    const removed = nameEnteredAnswers(changed) ? undefined : nameEnteredAnswers(question)
+    if (removed) showDraftNotice(`Removed the ${removed}`, [], { label: 'Undo', run: undoDraftEdit })
+    if (changed.entry) fields.current?.querySelector<HTMLElement>('input, textarea')?.focus()
+  }
+  return (
+    <div ref={fields}>
+      <div className={styles.answerKinds}>
+        <span aria-hidden>Kind of answer</span>
+        <SegmentedControl
+          label="Kind of answer"
+          options={ANSWER_KIND_LABELS}
+          value={getAnswerKind(question)}
+          onChange={change}
+        />
+      </div>
+      {entry ? (
+        <QuestionEntryFields key={entry.kind} id={id} entry={entry} />
+      ) : (
+        <QuestionChoiceFields id={id} choices={choices} selectsAll={select_all === true} />
+      )}
+    </div>
+  )
+}
