@@ -9,7 +9,9 @@ import { formatStudentAnswer } from '../../src/problems/marking.ts'
 import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { publicLecture, readLectureText } from '../support/lectures.ts'
+import { formatOwnQuestions } from '../support/ownQuestions.ts'
 import { student } from './locators/assignmentStudent.ts'
+import { ownQuestion } from './locators/ownQuestions.ts'
 import { practice } from './locators/practice.ts'
 import { task } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -394,6 +396,44 @@ test('two tabs fill one problem and one task together, and an unreadable entry i
     { settings: { r: 4 } },
     { functions: { map, reduce } },
   ])
+})
+
+test('typed answers and several choices are saved in two tabs, handed in and restored', async ({ page, context }) => {
+  const own = await readLectureText(formatOwnQuestions())
+  const link = toLink((await createStudentCopy(own, { loadScenario })) as LectureDocument)
+  await open(page, link)
+  await enterStudentId(page, 's1')
+  await openItem(page, 'How many hops')
+  await ownQuestion.entry(page).fill('4,5')
+  await expect(ownQuestion.reading(page, '4.5 hops')).toBeVisible()
+  await expectNoViolations(page, 'a question with an entry')
+  await page.keyboard.press('Enter')
+  await expect(ownQuestion.entry(page)).toHaveValue('')
+  await ownQuestion.entry(page).fill('to do')
+  await openItem(page, 'Explain how')
+  await ownQuestion.entry(page).pressSequentially(' By hash.\nThen successor.')
+  await openItem(page, 'are faults')
+  const otherTab = await context.newPage()
+  await otherTab.goto(page.url())
+  await student.choices(page).nth(0).click()
+  await expect(student.choices(otherTab).nth(0)).toHaveAttribute('aria-pressed', 'true')
+  await student.choices(otherTab).nth(1).click()
+  await expect(student.choices(page).nth(1)).toHaveAttribute('aria-pressed', 'true')
+  await otherTab.close()
+  const handedIn = await handIn(page)
+  expect(JSON.parse(handedIn.content.toString()).answers).toEqual({
+    hops: '4,5',
+    path: 'to do',
+    explain: ' By hash.\nThen successor.',
+    faults: ['Crash', 'Partition'],
+  })
+
+  await page.evaluate(() => localStorage.clear())
+  await page.reload()
+  await open(page, link)
+  await openHandIn(page, handedIn)
+  const { answered, none } = student.status
+  await expect(student.items(page)).toHaveText([answered, ownQuestion.unreadable, none, none, answered, answered])
 })
 
 test('a student whose browser stores nothing is warned, and can still hand in', async ({ page }) => {

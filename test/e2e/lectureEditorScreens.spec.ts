@@ -12,6 +12,7 @@ import { exercisePages } from './locators/exercisePages.ts'
 import { editor } from './locators/lectureEditor.ts'
 import { hdfsExercise } from './locators/mapreduce.ts'
 import { drfExercise } from './locators/mesos.ts'
+import { questionEditor } from './locators/ownQuestions.ts'
 import { quorumExercise } from './locators/quorum.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -166,6 +167,26 @@ test('a key step becomes a question with an answer, and the draft survives their
   await editor.moveKeyStepUp(page).click()
   await page.reload()
   await expect(editor.headline(page)).toHaveValue('This')
+})
+
+test('a question takes a number with a tolerance, or several choices', async ({ page }) => {
+  await openStops(page, { title: 'Text', text: true, beats: [{ claim: 'Chord' }] })
+  await add(page, editor.addQuestionItem)
+  await expect(editor.headline(page)).toBeFocused()
+  await page.keyboard.type('How many hops?')
+  await questionEditor.number(page).click()
+  await expect(questionEditor.missingAnswerWarning(page)).toBeVisible()
+  await page.keyboard.type('5.0\t0,5')
+  await page.reload()
+  await editor.row(page, 'Question').click()
+  await expect(questionEditor.correctNumber(page)).toHaveValue('5')
+  await expect(questionEditor.tolerance(page)).toHaveValue('0.5')
+  expect((await savedStops(page))[1].beats[0].entry).toEqual({ kind: 'number', correct: 5, tolerance: 0.5 })
+  await questionEditor.selectAll(page).click()
+  await questionEditor.correctChoice(page, 3).check()
+  expect((await savedStops(page))[1].beats).toMatchObject([
+    { select_all: true, choices: [{ correct: true }, {}, { correct: true }] },
+  ])
 })
 
 test('a task gets a goal from a fact of the run, and keeps the fields that have no form', async ({ page }) => {

@@ -4,7 +4,7 @@ import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { changeOutsideFormulas } from '../../narration/story/formulaMarkup.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { listSolutionNotes } from '../lecture/activity/solutionNotes.ts'
-import { findKeyStepOfScreen, formatLectureBreadcrumb } from '../lecture/lectureScreens.ts'
+import { findKeyStepOfScreen, formatLectureBreadcrumb, listPartsOfScreen } from '../lecture/lectureScreens.ts'
 import { findLectureStopOfScreen } from '../lecture/lectureStore.ts'
 import { formatFormulasAsText } from './captureFormulas.ts'
 import { type LectureScreenCapturer, openScreenCaptureIframe } from './captureFrame.ts'
@@ -64,6 +64,10 @@ export async function captureLecture<Picture>(
   return lecture.formulas ? exported.map((screen) => ({ ...screen, hasFormulas: true })) : exported
 }
 
+/** A long explanation or model answer continues on the parts after its question. */
+const isPartWithExplanations = (lecture: LectureDocument, screen: LectureScreen): boolean =>
+  (screen.part ?? 0) > listPartsOfScreen(lecture, screen).findIndex(({ hasActivity }) => hasActivity)
+
 /** Returns the slide of a screen, followed by the slide of its answer if the lecture has no screen for that. */
 async function captureSlides(
   lecture: LectureDocument,
@@ -72,6 +76,7 @@ async function captureSlides(
   target: ExportTarget,
   capture: LectureScreenCapturer,
 ): Promise<SlideBody[]> {
+  if (lecture.assignment && keyStep.kind === 'question' && isPartWithExplanations(lecture, screen)) return []
   const stop = findLectureStopOfScreen(lecture, screen)
   if (stop?.kind === 'pdf') return [{ headline: stop.title, ...(await createImportedPageSlide(stop.pdf, target)) }]
   const headline = changeOutsideFormulas(keyStep.claim, lecture.formulas, (text) =>

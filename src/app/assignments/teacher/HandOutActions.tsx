@@ -75,7 +75,7 @@ export function HandOutActions({ assignment, onAction }: { assignment: LectureDo
       <LinkRow
         Icon={FileOutput}
         label="Export as a quiz or slides…"
-        hint="Put the questions into Moodle or Canvas, or print them."
+        hint="Put the questions into a quiz of Moodle or Canvas."
         onClick={act(openLectureExport)}
       />
       <LinkRow
