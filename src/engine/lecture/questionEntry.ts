@@ -1,5 +1,3 @@
-import type { QuestionChoice } from './lectureKeyStep.ts'
-
 interface EntryOfKind<Kind extends string, Correct> {
   readonly kind: Kind
   /** Null until the author has entered it. The students' copy of an assignment lacks this field. */
@@ -58,8 +56,14 @@ export function describeCorrectEntry(entry: QuestionEntry): string {
   return model && entry.kind === 'number' && entry.tolerance ? `${model} (± ${entry.tolerance})` : model
 }
 
+interface AnswerChoice {
+  readonly text: string
+  readonly correct?: boolean
+  readonly explanation?: string
+}
+
 /** A screen shows the answer to an entry like a correct choice: a short heading, and a text below it. */
-export function toAnswerChoice(entry: QuestionEntry): QuestionChoice {
+export function toAnswerChoice(entry: QuestionEntry): AnswerChoice {
   const answer = describeCorrectEntry(entry)
   if (answer === '')
     return { text: 'This question has no model answer.', correct: true, explanation: entry.explanation }
