@@ -17,8 +17,12 @@ import styles from './StopThumbnail.module.css'
 export function LectureStopThumbnail({ stop }: { stop: LectureStop }) {
   switch (stop.kind) {
     case 'run':
-    case 'page':
       return <FigureThumbnail stop={stop} />
+    case 'page': {
+      // The thumbnail of an exercise page draws the solution.
+      const revealsAnswer = stop.page.endsWith('exercise') && stop.beats.some(({ kind }) => isQuestionKind(kind))
+      return revealsAnswer ? <CircleHelp className={styles.icon} /> : <FigureThumbnail stop={stop} />
+    }
     case 'text': {
       const image = stop.beats.find(({ body }) => body?.image)?.body?.image
       if (image) return <img className={styles.image} src={image.src} alt="" />

@@ -1,5 +1,5 @@
 import { ArrowRight } from 'lucide-react'
-import { useEffect, useMemo, useState } from 'react'
+import { Suspense, useMemo } from 'react'
 import { create } from 'zustand'
 import { createUrlCodecFromFields } from '../../engine/text/urlCodec.ts'
 import {
@@ -12,10 +12,11 @@ import {
 import { formatStudentAnswer } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { openExerciseAsRun } from '../../store/url/openExerciseAsRun.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
-import { ExerciseChoiceField, ExerciseTextField } from '../../ui/exercise/ExerciseFields.tsx'
 import { ExerciseSection } from '../../ui/exercise/ExercisePage.tsx'
+import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { usePageState } from '../../ui/page/usePageState.ts'
 import { flushUrlState } from '../../ui/page/useUrlState.ts'
 import { Table } from '../../ui/table/Table.tsx'
@@ -24,10 +25,12 @@ import { AnswerWithSecondTry } from './AnswerWithSecondTry.tsx'
 import styles from './PracticePage.module.css'
 import { ProblemSheet } from './ProblemSheet.tsx'
 import { ProblemText } from './ProblemText.tsx'
+import { ProblemValuesForm } from './ProblemValuesForm.tsx'
 import { findFinalTry, NO_TRIES, type ProblemTries } from './practiceProgress.ts'
+import { useValueAfterTyping } from './useValueAfterTyping.ts'
 
-/** Solving runs the simulator, so it waits until the user pauses. */
-const SOLVE_DELAY_ms = 250
+const OwnProblemActions = lazyComponent(async () => (await import('./own/OwnProblemActions.tsx')).OwnProblemActions)
+
 const MODES = { 0: 'Show the answer', 1: 'Let me try first' }
 
 interface ProblemExerciseProps {
@@ -47,50 +50,37 @@ export function ProblemExercise({ type, definition, query }: ProblemExerciseProp
   const saveInUrl = (text: string) => savePageStateInUrl('practice', type.id, `/${type.id}/exercise/${text}`)
   const [texts, setTexts] = usePageState({ urlState: query, saveUrlState: saveInUrl }, codec)
   const valuesQuery = codec.format({ ...texts, try: '0' })
-  const [solvedQuery, setSolvedQuery] = useState(valuesQuery)
-  useEffect(() => {
-    const timer = setTimeout(() => setSolvedQuery(valuesQuery), SOLVE_DELAY_ms)
-    return () => clearTimeout(timer)
-  }, [valuesQuery])
-  const { problem, error, field } = useMemo(
+  const solvedQuery = useValueAfterTyping(valuesQuery)
+  const { problem, ...failure } = useMemo(
     () => solveTypedProblem(definition, codec.read(solvedQuery)),
     [definition, codec, solvedQuery],
   )
-  const bind = (name: string) => ({
-    value: texts[name] ?? '',
-    onChange: (text: string) => setTexts((old) => changeExerciseField(definition, old, name, text)),
-  })
+  const changeField = (name: string, text: string) =>
+    setTexts((old) => changeExerciseField(definition, old, name, text))
+  const isPresenting = useIsPresenting()
   const isTrying = texts.try === '1'
   return (
     <>
       <div className={`${styles.sheet} ${styles.exercise}`} data-problem-exercise={type.id}>
         <div className={styles.exerciseTitle}>
           <h1 data-topic-line>Your own exercise · {type.title}</h1>
-          <SegmentedControl<string> label="Answer" options={MODES} {...bind('try')} value={isTrying ? '1' : '0'} />
+          <SegmentedControl<string>
+            label="Answer"
+            options={MODES}
+            onChange={(mode) => changeField('try', mode)}
+            value={isTrying ? '1' : '0'}
+          />
         </div>
-        <form aria-label="Exercise" onSubmit={(event) => event.preventDefault()}>
-          {Object.entries(definition.fields).map(([name, { options, label, width, lines, isHidden }]) =>
-            isHidden?.(texts) ? null : options ? (
-              <ExerciseChoiceField key={name} label={label} options={options} {...bind(name)} />
-            ) : (
-              <ExerciseTextField
-                key={name}
-                label={label}
-                width={width}
-                lines={lines}
-                format={String}
-                parse={(value) => ({ ok: true, value })}
-                conflict={name === field ? error : undefined}
-                {...bind(name)}
-              />
-            ),
-          )}
-          {definition.help && <p>{definition.help}</p>}
-        </form>
-        {!problem && (
-          <p role="alert">
-            {field && !definition.fields[field]?.options ? 'Correct the marked field to see the answer.' : error}
-          </p>
+        <ProblemValuesForm definition={definition} texts={texts} failure={failure} onChange={changeField} />
+        {!isTrying && !isPresenting && (
+          <Suspense>
+            <OwnProblemActions
+              type={type}
+              definition={definition}
+              texts={texts}
+              isInvalid={!problem && solvedQuery === valuesQuery}
+            />
+          </Suspense>
         )}
       </div>
       {problem && (

@@ -9,6 +9,8 @@ import type { ProblemPart, ProblemPartValue, SubmittedProblemAnswers } from '../
 import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { CHORD_NODE } from '../quantity.ts'
+import { joinFingerTables } from './fingerTables.ts'
+import { withIdNames } from './idNames.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -20,7 +22,7 @@ import {
   FINGER_NUMBERING_FIELD,
   formatRingFields,
   RING_PROBLEM_FIELDS,
-  readNodeOnRing,
+  readNodesOnRing,
   readRingFields,
 } from './ringFields.ts'
 import { drawIdentifierRing, type RingProblemArrow } from './ringFigure.ts'
@@ -37,17 +39,27 @@ import { explainWrongSuccessor } from './successorMistakes.ts'
 
 interface FingerTask extends PracticeRing {
   readonly node: DhtId
+  /** The further nodes whose tables a typed problem asks for. */
+  readonly otherTables?: readonly DhtId[]
 }
+
+const MAX_TABLES = 8
 
 export const fingerTableProblem: ProblemDefinition<FingerTask> = {
   fields: { ...RING_PROBLEM_FIELDS, node: { label: 'Table of node', width: 104 }, firstFinger: FINGER_NUMBERING_FIELD },
+  help: 'For the tables of several nodes, enter a list such as “2, 9”.',
   parse(fields) {
     const ring = readRingFields(fields, 2)
-    return { ...ring, node: readNodeOnRing(fields, 'node', ring) }
+    const [node, ...others] = readNodesOnRing(fields, 'node', ring, MAX_TABLES)
+    return { ...ring, node: node as DhtId, ...(others.length > 0 && { otherTables: others }) }
   },
-  format: (task) => ({ ...formatRingFields(task), node: task.node }),
+  format: (task) => ({ ...formatRingFields(task), node: [task.node, ...(task.otherTables ?? [])] }),
   generate: chooseTask,
-  solve,
+  solve: (task) =>
+    withIdNames(
+      task,
+      joinFingerTables(task, [task.node, ...(task.otherTables ?? [])], (node) => solve({ ...task, node })),
+    ),
 }
 
 function solve(task: FingerTask): SolvedProblem {
@@ -85,6 +97,7 @@ function solve(task: FingerTask): SolvedProblem {
     rules,
     hints: [describeFingerFormula(task)],
     prompt: `${describePracticeRing(task)} Fill in the finger table of node ${node}. ${rules}`,
+    givenText: describePracticeRing(task),
     given: { bits, nodes, node },
     answer: fingers,
     scenario: { ...scenario, beats: keyStepsOf(task, parts) },

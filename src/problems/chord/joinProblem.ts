@@ -1,3 +1,4 @@
+import { idsOfItems } from '../../engine/text/collections.ts'
 import { solveChordExercise } from '../../page-models/chord/ring-exercise/solveExercise.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
@@ -6,6 +7,7 @@ import type { ProblemPart } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import { CHORD_NODE } from '../quantity.ts'
 import { runChordExercise } from './exerciseScenario.ts'
+import { selectNamedIds, withIdNames } from './idNames.ts'
 import {
   explainWrongChangedFingerTables,
   explainWrongJoinPredecessor,
@@ -17,8 +19,9 @@ import {
   FINGER_NUMBERING_FIELD,
   formatRingFields,
   RING_PROBLEM_FIELDS,
+  readNamedId,
+  readNamedIds,
   readRingFields,
-  readRingIds,
 } from './ringFields.ts'
 import { drawIdentifierRing } from './ringFigure.ts'
 import {
@@ -39,14 +42,21 @@ export const nodeJoinProblem: ProblemDefinition<ChordJoinQuestion> = {
   },
   parse(fields) {
     const ring = readRingFields(fields)
-    const keys = sortIdsAscending(readRingIds(fields, 'keys', ring.bits, 0))
-    const joining = fields.integer('joins', 0, 2 ** ring.bits - 1)
+    const keys = readNamedIds(fields, 'keys', ring.bits, 0)
+    const newNode = readNamedId(fields, 'joins', ring.bits)
+    const joining = newNode.id
     if (ring.nodes.includes(joining)) fields.refuse('joins', `Node ${joining} is already in the ring.`)
-    return { ...ring, keys, joining }
+    return {
+      ...ring,
+      keys: sortIdsAscending(new Set(idsOfItems(keys))),
+      joining,
+      namedKeys: selectNamedIds(keys),
+      namedNodes: selectNamedIds([...(ring.namedNodes ?? []), newNode]),
+    }
   },
   format: (task) => ({ ...formatRingFields(task), keys: task.keys, joins: task.joining }),
   generate: chooseChordJoinQuestion,
-  solve,
+  solve: (task) => withIdNames(task, solve(task)),
 }
 
 function solve(task: ChordJoinQuestion): SolvedProblem {
@@ -104,6 +114,7 @@ function solve(task: ChordJoinQuestion): SolvedProblem {
     rules,
     hints: [KEY_OWNERSHIP_RULE_TEXT, describeFingerFormula(task)],
     prompt: `${describeRingWithKeys(task)} Node ${joining} joins. Find its successor, its predecessor, the keys that move to it, and the existing nodes whose finger tables change. ${rules}`,
+    givenText: `${describeRingWithKeys(task)} Node ${joining} joins.`,
     given: { bits, nodes, keys, joining },
     answer,
     scenario,

@@ -31,6 +31,8 @@ export function explainWrongLookupPath(
   const { from, key } = task
   if (entered[0] !== from) return `The path must begin with the starting node, node ${from}.`
   const index = path.findIndex((node, i) => node !== entered[i])
+  if (path.length === 1 && entered.length > 1)
+    return `Node ${from} owns key ${key} itself, so it does not forward the lookup.`
   if (index < 0)
     return entered.length > path.length
       ? `The path ends at the owner, node ${path.at(-1)}. The reply is not part of the path.`

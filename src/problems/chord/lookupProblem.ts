@@ -6,9 +6,10 @@ import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { CHORD_NODE } from '../quantity.ts'
 import { runChordExercise } from './exerciseScenario.ts'
+import { selectNamedIds, withIdNames } from './idNames.ts'
 import { explainLookupHop, explainWrongLookupPath, type LookupPathQuestion } from './lookupHops.ts'
 import { createPracticeRing, fingersOnPracticeRing, firstNodeAtOrAfter, lastNodeBefore } from './ring.ts'
-import { formatRingFields, RING_PROBLEM_FIELDS, readNodeOnRing, readRingFields } from './ringFields.ts'
+import { formatRingFields, RING_PROBLEM_FIELDS, readNamedId, readNodesOnRing, readRingFields } from './ringFields.ts'
 import { drawIdentifierRing, type RingProblemArrow } from './ringFigure.ts'
 import { describeFingerFormula, describeFingerTableDefinition, describePracticeRing } from './ringText.ts'
 import { drawChordSolution } from './solutionFigure.ts'
@@ -28,17 +29,22 @@ export const lookupPathProblem: ProblemDefinition<LookupPathQuestion> = {
   },
   parse(fields) {
     const ring = readRingFields(fields, 2)
-    const [from, key] = [readNodeOnRing(fields, 'from', ring), fields.integer('key', 0, 2 ** ring.bits - 1)]
-    if (firstNodeAtOrAfter(ring, key) === from)
-      fields.refuse('key', `Node ${from} owns key ${key} itself, so the lookup takes 0 hops.`)
-    return { ...ring, from, key, rule: fields.texts.rule as LookupPathQuestion['rule'] }
+    const from = readNodesOnRing(fields, 'from', ring, 1)[0] as DhtId
+    const key = readNamedId(fields, 'key', ring.bits)
+    return {
+      ...ring,
+      from,
+      key: key.id,
+      namedKeys: selectNamedIds([key]),
+      rule: fields.texts.rule as LookupPathQuestion['rule'],
+    }
   },
   format: (task) => ({ ...formatRingFields(task), from: task.from, key: task.key, rule: task.rule ?? 'beforeKey' }),
   generate: chooseTask,
-  solve,
+  solve: (task, seed) => withIdNames(task, solve(task, seed === undefined)),
 }
 
-function solve(task: LookupPathQuestion): SolvedProblem {
+function solve(task: LookupPathQuestion, hasOwnValues: boolean): SolvedProblem {
   const { bits, nodes, from, key, rule: fingerRule = 'beforeKey' } = task
   const question = { kind: 'lookup', from, key, fingerRule } as const
   const solution = solveChordExercise({ bits, nodes, keys: [key], firstFinger: 0, question })
@@ -46,7 +52,7 @@ function solve(task: LookupPathQuestion): SolvedProblem {
   const path = recording.operationsAt(recording.length).flatMap(({ result }) => (result as { path: DhtId[] }).path)
   const owner = path.at(-1) as DhtId
   const hopSteps = scenario.beats.slice(1).map(({ at }) => at)
-  const lastStep = hopSteps.at(-1) as string
+  const lastStep = scenario.beats.at(-1)?.at as string
   const forwardingRules = [
     'If the key lies after a node and at or before its successor, the node forwards the lookup to that successor, which owns the key.',
     `Otherwise, it forwards the lookup to its farthest finger that lies ${fingerRule === 'beforeKey' ? 'strictly' : 'at or'} before the key.`,
@@ -55,17 +61,26 @@ function solve(task: LookupPathQuestion): SolvedProblem {
   const keyIsNode = task.nodes.includes(key)
     ? ` A finger that equals the key ${fingerRule === 'beforeKey' ? 'does not count' : 'counts'} as preceding the key.`
     : ''
-  const rules = `${forwardingRules} ${describeFingerTableDefinition(task)} The path includes the starting node and ends at the owner.${keyIsNode}`
+  // Only own values can give a lookup of 0 hops. They always state this rule, so that it reveals nothing.
+  const startIsOwner = hasOwnValues ? ' A starting node that owns the key does not forward the lookup.' : ''
+  const rules = `${forwardingRules} ${describeFingerTableDefinition(task)} The path includes the starting node and ends at the owner.${startIsOwner}${keyIsNode}`
   const pathText = path.join(' → ')
+  const hasHops = path.length > 1
+  const firstHopParts: ProblemPart[] = !hasHops
+    ? []
+    : [
+        {
+          label: `First hop from node ${from}`,
+          input: createNumberInput(CHORD_NODE),
+          expected: path[1] as DhtId,
+          explanation: explainLookupHop(task, from, path[1] as DhtId),
+          diagnose: (value) =>
+            typeof value === 'number' ? explainWrongLookupPath(task, path, [from, value]) : undefined,
+          at: hopSteps[0] as string,
+        },
+      ]
   const parts: ProblemPart[] = [
-    {
-      label: `First hop from node ${from}`,
-      input: createNumberInput(CHORD_NODE),
-      expected: path[1] as DhtId,
-      explanation: explainLookupHop(task, from, path[1] as DhtId),
-      diagnose: (value) => (typeof value === 'number' ? explainWrongLookupPath(task, path, [from, value]) : undefined),
-      at: hopSteps[0] as string,
-    },
+    ...firstHopParts,
     {
       label: `Owner of key ${key}`,
       input: createNumberInput(CHORD_NODE),
@@ -78,7 +93,9 @@ function solve(task: LookupPathQuestion): SolvedProblem {
       label: `Path from node ${from} to the owner`,
       input: { kind: 'list', ...CHORD_NODE },
       expected: path,
-      explanation: `The path is ${pathText}. ${explainLookupHop(task, path.at(-2) as DhtId, owner)}`,
+      explanation: hasHops
+        ? `The path is ${pathText}. ${explainLookupHop(task, path.at(-2) as DhtId, owner)}`
+        : `The path is only node ${from}. That node owns key ${key} itself, so the lookup takes 0 hops.`,
       diagnose: (value) => (typeof value === 'object' ? explainWrongLookupPath(task, path, value) : undefined),
       at: lastStep,
       findStepOfMistake(value) {
@@ -92,6 +109,7 @@ function solve(task: LookupPathQuestion): SolvedProblem {
     rules,
     hints: [forwardingRules, describeFingerFormula(task)],
     prompt: `${describePracticeRing(task)} Find the path of a lookup for key ${key} that starts at node ${from}. ${rules}`,
+    givenText: `${describePracticeRing(task)} Node ${from} looks up key ${key}.`,
     given: { bits, nodes, from, key },
     answer: path,
     scenario,
@@ -99,7 +117,7 @@ function solve(task: LookupPathQuestion): SolvedProblem {
     parts,
     draw: (submitted) =>
       submitted
-        ? drawChordSolution(solution, firstWrongHop(task, path, submitted))
+        ? drawChordSolution(solution, hasHops ? firstWrongHop(task, path, submitted) : undefined)
         : drawIdentifierRing({
             ring: task,
             mainNode: from,

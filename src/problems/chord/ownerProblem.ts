@@ -1,4 +1,4 @@
-import { inclusiveIntegerRange, withoutItems } from '../../engine/text/collections.ts'
+import { idsOfItems, inclusiveIntegerRange, withoutItems } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
@@ -9,6 +9,7 @@ import type { ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { CHORD_NODE } from '../quantity.ts'
+import { formatNamedId, selectNamedIds, withIdNames } from './idNames.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -16,7 +17,7 @@ import {
   lastNodeBefore,
   type PracticeRing,
 } from './ring.ts'
-import { formatRingFields, RING_PROBLEM_FIELDS, readRingFields, readRingIds } from './ringFields.ts'
+import { formatRingFields, RING_PROBLEM_FIELDS, readNamedIds, readRingFields } from './ringFields.ts'
 import { drawIdentifierRing } from './ringFigure.ts'
 import { createChordProblemStartKeyStep, createRingScenario } from './ringScenario.ts'
 import { describePracticeRing, formatIdsWithNoun, formatKeysBriefly, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
@@ -24,17 +25,21 @@ import { explainWrongSuccessor } from './successorMistakes.ts'
 
 interface OwnerTask extends PracticeRing {
   readonly keys: readonly DhtId[]
+  /** The name of each key, if any key has one. */
+  readonly keyNames?: readonly (string | undefined)[]
 }
 
 export const keyOwnerProblem: ProblemDefinition<OwnerTask> = {
   fields: { ...RING_PROBLEM_FIELDS, keys: { label: 'Keys' } },
+  help: 'Nodes and keys may have names, as in “alpha = 10, beta = 3”.',
   parse(fields) {
     const ring = readRingFields(fields)
-    return { ...ring, keys: readRingIds(fields, 'keys', ring.bits, 1) }
+    const keys = readNamedIds(fields, 'keys', ring.bits, 1)
+    return { ...ring, keys: idsOfItems(keys), keyNames: selectNamedIds(keys) && keys.map(({ name }) => name) }
   },
   format: (task) => ({ ...formatRingFields(task), keys: task.keys }),
   generate: chooseTask,
-  solve,
+  solve: (task) => withIdNames(task, solve(task)),
 }
 
 function solve(task: OwnerTask): SolvedProblem {
@@ -47,10 +52,11 @@ function solve(task: OwnerTask): SolvedProblem {
     world.operations.flatMap((operation) => toCheckedDhtLookup(operation).owner ?? []),
   )
   const owners = run.last
+  const keyTexts = keys.map((id, i) => formatNamedId({ id, name: task.keyNames?.[i] }))
   const parts = owners.map((owner, i): ProblemPart => {
     const key = keys[i] as DhtId
     return {
-      label: `Owner of key ${key}`,
+      label: `Owner of key ${keyTexts[i]}`,
       input: createNumberInput(CHORD_NODE),
       expected: owner,
       working: `${key} ∈ (${lastNodeBefore(task, owner)}, ${owner}]`,
@@ -65,9 +71,9 @@ function solve(task: OwnerTask): SolvedProblem {
       0,
       `Node [${from}] will *look up the owners* of ${formatKeysBriefly(keys, 5)}.`,
     ),
-    ...parts.map(({ at, label, explanation, expected }, i) => ({
+    ...parts.map(({ at, explanation, expected }, i) => ({
       at,
-      label,
+      label: `Owner of key ${keys[i]}`,
       check: [{ path: `operations.${i}.owner`, equals: expected }],
       claim: explanation.replace(/node \d+/, '*$&*'),
     })),
@@ -76,7 +82,8 @@ function solve(task: OwnerTask): SolvedProblem {
     headline: `Find the owner of each key. IDs have m = ${bits} bits.`,
     rules: KEY_OWNERSHIP_RULE_TEXT,
     hints: [KEY_OWNERSHIP_RULE_TEXT],
-    prompt: `${describePracticeRing(task)} Find the owners of ${formatIdsWithNoun('key', keys)}. ${KEY_OWNERSHIP_RULE_TEXT}`,
+    prompt: `${describePracticeRing(task)} Find the owners of ${formatIdsWithNoun('key', keyTexts)}. ${KEY_OWNERSHIP_RULE_TEXT}`,
+    givenText: describePracticeRing(task),
     given: { bits, nodes, keys },
     answer: owners,
     // The question is about owners, so the finger tables that route the lookups would only distract.

@@ -2,9 +2,10 @@ import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import type { IdNames } from './idNames.ts'
 
 /** The ring of a practice problem. Its nodes are in ascending order. */
-export interface PracticeRing {
+export interface PracticeRing extends IdNames {
   readonly bits: number
   readonly nodes: readonly DhtId[]
   /** The number of the first finger. Defaults to 0. */

@@ -85,8 +85,11 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
     ...arrow,
     curve: curveBetween(circle, at(arrow.from), at(arrow.to), arrow.tone === 'wrong', nodeRadius + 5),
   }))
+  const names = (('namedNodes' in ring && ring.namedNodes) || [])
+    .filter(({ id }) => ring.nodes.includes(id))
+    .map(({ id, name = '' }) => ({ id, text: name, isInside: true }))
   const texts: RingFigureLabel[] = [
-    ...labels.map(({ id, text, isInside }) => ({
+    ...[...names, ...labels].map(({ id, text, isInside }) => ({
       text,
       tone: 'ink' as const,
       positions: listPositionsBesideRing(circle, angleOf(id), text, isInside),

@@ -5,7 +5,7 @@ import { joinItemsWithAnd } from '../problemText.ts'
 import type { PracticeRing } from './ring.ts'
 
 /** Formats IDs with their noun: "node 4", "keys 4, 8 and 15". */
-export function formatIdsWithNoun(noun: 'node' | 'key', ids: readonly number[]): string {
+export function formatIdsWithNoun(noun: 'node' | 'key', ids: readonly (number | string)[]): string {
   return `${noun}${ids.length === 1 ? '' : 's'} ${joinItemsWithAnd(ids)}`
 }
 

@@ -1,4 +1,5 @@
 import { idsOfItems } from '../../engine/text/collections.ts'
+import type { ChordExercise } from '../../page-models/chord/ring-exercise/chordExercise.ts'
 import {
   type ChordExerciseSolution,
   listChangedFingerIndexes,
@@ -17,6 +18,19 @@ export function chipStyleOfExerciseNode({ answer }: ChordExerciseSolution, id: D
   if (answer.kind === 'lookup') return id === answer.from || answer.hops.some(({ to }) => to === id) ? 'plain' : 'faint'
   if (id === answer.node) return answer.kind === 'join' ? 'joining' : 'down'
   return id === answer.successor || answer.changedRows.some((row) => row.id === id) ? 'plain' : 'faint'
+}
+
+/** Draws the ring and its keys before the lookup, join or failure. */
+export function drawGivenChordRing({ bits, nodes, keys, question }: ChordExercise): ProblemFigure {
+  const ring = { bits, nodes: sortIdsAscending(nodes) }
+  const shownKeys = new Set(question.kind === 'lookup' ? [...keys, question.key] : keys)
+  return drawIdentifierRing({
+    ring,
+    description: describePracticeRing(ring),
+    mainNode: question.kind === 'lookup' ? question.from : undefined,
+    keys: [...shownKeys].map((id) => ({ id, tone: 'key' })),
+    legend: shownKeys.size === 0 ? [] : [{ text: 'Boxes are keys', tone: 'key' }],
+  })
 }
 
 /** Draws the hops of a lookup, or the range and the fingers that a join or failure changes. */

@@ -1,7 +1,7 @@
 import { toBase64 } from '@exodus/bytes/base64.js'
 import { escapeHtml } from '../../engine/text/escapeHtml.ts'
 import type { ProblemFigure } from '../figure.ts'
-import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
+import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
 import { formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { drawProblemSolution, formatFigureImageHtml, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
@@ -14,6 +14,7 @@ import {
   formatLabeledValue,
 } from './typedAnswers.ts'
 import type { ProblemVariants } from './variants.ts'
+import { formatProblemSource } from './variants.ts'
 
 /**
  * Writes a Moodle question bank, with a category for each problem type and a cloze (fill-in-the-blank) question for
@@ -38,7 +39,7 @@ export function formatMoodleCategory(names: readonly string[]): string {
   )
 }
 
-function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
+function formatQuestion(type: ProblemVariants['type'], problem: PracticeProblem): string {
   const figure = problem.draw()
   const solution = drawProblemSolution(problem)
   const question = [
@@ -52,7 +53,7 @@ function formatQuestion(type: ProblemType, problem: PracticeProblem): string {
   return formatXmlElement(
     'question',
     { type: 'cloze' },
-    wrapInXmlElement('name', formatXmlTextElement('text', `${type.title}, seed ${problem.seed}`)),
+    wrapInXmlElement('name', formatXmlTextElement('text', `${type.title}, ${formatProblemSource(problem)}`)),
     formatHtmlField('questiontext', question, formatFigureFile('problem.svg', figure)),
     formatHtmlField('generalfeedback', feedback, formatFigureFile('solution.svg', solution)),
     formatXmlTextElement('defaultgrade', problem.parts.length),

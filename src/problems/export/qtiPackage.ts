@@ -5,7 +5,7 @@ import { formatFigureSvg } from './figureSvg.ts'
 import { formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { formatFigureImageHtml } from './problemHtml.ts'
 import { formatQtiItem } from './qtiItem.ts'
-import { formatProblemExportTitle, type ProblemVariants } from './variants.ts'
+import { formatProblemExportTitle, formatProblemSource, type ProblemVariants } from './variants.ts'
 
 /**
  * The date of every file in the zip. Zip files store local time, so a fixed date without a time zone gives the same
@@ -29,7 +29,7 @@ export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array
       const path = `images/${hashQtiContent(svg)}.svg`
       images[path] = strToU8(svg)
       const figureHtml = formatFigureImageHtml(figure, `${QTI_FILE_BASE}/${path}`)
-      return formatQtiItem(problem, `${type.title}, seed ${problem.seed}`, figureHtml)
+      return formatQtiItem(problem, `${type.title}, ${formatProblemSource(problem)}`, figureHtml)
     })
     return formatRandomSection(formatProblemExportTitle([type]), items)
   })

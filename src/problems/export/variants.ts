@@ -16,8 +16,8 @@ export const chooseSecretSeed = (): number => 1e9 + (crypto.getRandomValues(new 
 const MAX_REPEATS = 300
 
 /** Different problems of one type, in the order of their seeds. */
-export interface ProblemVariants {
-  readonly type: ProblemType
+export interface ProblemVariants<Type = Omit<ProblemType, 'load'>> {
+  readonly type: Type
   readonly problems: readonly PracticeProblem[]
 }
 
@@ -44,8 +44,8 @@ export const maxVariantsPerProblemType = (typeCount: number): number => Math.flo
 export async function generateProblemVariants(
   { types, count, firstSeed }: ProblemVariantsRequest,
   onProgress?: (fraction: number) => void | Promise<void>,
-): Promise<ProblemVariants[]> {
-  const groups: ProblemVariants[] = []
+): Promise<ProblemVariants<ProblemType>[]> {
+  const groups: ProblemVariants<ProblemType>[] = []
   for (const type of types) {
     const generate = await type.load()
     const problemsByPrompt = new Map<string, PracticeProblem>()
@@ -62,8 +62,12 @@ export async function generateProblemVariants(
   return groups
 }
 
+/** Says where a problem's values come from. */
+export const formatProblemSource = ({ seed, hasOwnValues }: PracticeProblem): string =>
+  hasOwnValues ? 'own values' : `seed ${seed}`
+
 /** Returns the title of an export: the name of its only type, or a general title for several types. */
-export function formatProblemExportTitle(types: readonly ProblemType[]): string {
+export function formatProblemExportTitle(types: readonly ProblemVariants['type'][]): string {
   const [first] = types
   return first && types.length === 1 ? `${first.topic}: ${first.title}` : 'Distributed systems problems'
 }

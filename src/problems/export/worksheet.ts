@@ -1,8 +1,8 @@
-import type { PracticeProblem, ProblemPart, ProblemType } from '../problem.ts'
+import type { PracticeProblem, ProblemPart } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
 import { formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { drawProblemSolution, formatPromptHtml, formatSolutionHtml } from './problemHtml.ts'
-import { formatProblemExportTitle, type ProblemVariants } from './variants.ts'
+import { formatProblemExportTitle, formatProblemSource, type ProblemVariants } from './variants.ts'
 import { WORKSHEET_CSS } from './worksheetStyles.ts'
 
 /** The problems that one student gets. A sheet starts on a new page, and so does its answer key. */
@@ -36,7 +36,8 @@ export function formatWorksheetHtml(
     includesStyles ? wrapInXmlElement('style', WORKSHEET_CSS) : '',
   )
   // The seed of the first problem determines all others. It shows which answer key belongs to which worksheet.
-  const seed = formatXmlTextElement('small', `Seed ${sheets[0]?.problems[0]?.problem.seed}`)
+  const first = sheets[0]?.problems[0]?.problem
+  const seed = first?.hasOwnValues ? '' : formatXmlTextElement('small', `Seed ${first?.seed}`)
   const body = wrapInXmlElement(
     'body',
     ...(pages === 'answer-key' ? [] : sheets.map((sheet) => formatSheet(sheet, seed))),
@@ -65,7 +66,7 @@ export function createWorksheetOfVariants(groups: readonly ProblemVariants[]): W
   return { title, sheets }
 }
 
-export const formatWorksheetProblemHeading = (type: ProblemType, index: number): string =>
+export const formatWorksheetProblemHeading = (type: ProblemVariants['type'], index: number): string =>
   `Problem ${index + 1}. ${formatProblemExportTitle([type])}`
 
 function formatSheet({ title, problems }: Sheet, seedHtml: string): string {
@@ -104,7 +105,7 @@ function formatAnswerKey({ title, problems }: Sheet, seedHtml: string): string {
       wrapInXmlElement(
         'header',
         formatXmlTextElement('h2', heading),
-        formatXmlTextElement('small', `${problem.type}, seed ${problem.seed}`),
+        formatXmlTextElement('small', `${problem.type}, ${formatProblemSource(problem)}`),
       ),
       formatXmlElement(
         'div',

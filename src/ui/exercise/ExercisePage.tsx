@@ -2,6 +2,7 @@ import { ArrowRight } from 'lucide-react'
 import { type ReactNode, useRef } from 'react'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
+import { useIsQuestionOpen } from '../../store/presentedStop.ts'
 import { openExerciseAsRun, type UnvalidatedExerciseScenario } from '../../store/url/openExerciseAsRun.ts'
 import { Button } from '../controls/Button.tsx'
 import { NarrationOrLectureHeadline } from '../narration/Narration.tsx'
@@ -30,6 +31,8 @@ interface ExercisePageProps {
   note?: ReactNode
   /** A drawing beside the answer. An `svg` with a `viewBox` is scaled to the column. */
   figure?: ReactNode
+  /** A drawing of only the given values. While a lecture asks a question, it replaces `figure` and the answer. */
+  givenFigure?: ReactNode
   /** The whole answer, usually as `ExerciseSection`s. */
   children: ReactNode
 }
@@ -45,11 +48,13 @@ export function ExercisePage(props: ExercisePageProps) {
     tryFirstPath,
     note,
     figure,
+    givenFigure,
     children,
   } = props
   const answer = useRef<HTMLDivElement>(null)
   useOmittedDetail(answer)
   const needsControls = useScreenToggles().controls
+  const isQuestionOpen = useIsQuestionOpen()
   return (
     <LabPageFrame
       title="Your own exercise"
@@ -61,59 +66,71 @@ export function ExercisePage(props: ExercisePageProps) {
         />
       }
       actions={
-        <>
-          {tryFirstPath && (
+        !isQuestionOpen && (
+          <>
+            {tryFirstPath && (
+              <Button
+                className={styles.stepThrough}
+                data-control
+                onClick={() => {
+                  flushUrlState()
+                  location.hash = tryFirstPath
+                }}
+              >
+                Let me try first
+              </Button>
+            )}
             <Button
+              weight={scenario ? 'solid' : 'plain'}
               className={styles.stepThrough}
               data-control
+              data-shown-to-audience
+              disabled={scenario === undefined}
               onClick={() => {
                 flushUrlState()
-                location.hash = tryFirstPath
+                if (scenario) void openExerciseAsRun(scenario)
               }}
             >
-              Let me try first
+              Step through it
+              <ArrowRight size={18} />
             </Button>
-          )}
-          <Button
-            weight={scenario ? 'solid' : 'plain'}
-            className={styles.stepThrough}
-            data-control
-            data-shown-to-audience
-            disabled={scenario === undefined}
-            onClick={() => {
-              flushUrlState()
-              if (scenario) void openExerciseAsRun(scenario)
-            }}
-          >
-            Step through it
-            <ArrowRight size={18} />
-          </Button>
-        </>
+          </>
+        )
       }
     >
       <div>
         <form
           className={styles.fields}
           aria-label="Exercise"
-          data-aside={!needsControls || undefined}
+          data-aside={!(needsControls || isQuestionOpen) || undefined}
           onSubmit={(event) => event.preventDefault()}
         >
-          {fields}
+          <fieldset className={styles.givenValues} disabled={isQuestionOpen}>
+            {fields}
+          </fieldset>
         </form>
-        {note && <div className={styles.note}>{note}</div>}
-        <div ref={answer} className={styles.answer} data-testid="exercise-answer" data-exercise-answer>
-          {figure && (
-            <div className={styles.figure} data-detail="figure">
-              {figure}
-            </div>
-          )}
-          <div className={styles.sections}>
-            {children}
-            <p className={styles.omissionNote} data-omission-note hidden>
-              Part of the answer does not fit on this screen.
-            </p>
+        {isQuestionOpen ? (
+          <div ref={answer} className={styles.answer} data-exercise-given>
+            {givenFigure && <div className={styles.givenFigure}>{givenFigure}</div>}
           </div>
-        </div>
+        ) : (
+          <>
+            {note && <div className={styles.note}>{note}</div>}
+            <div ref={answer} className={styles.answer} data-testid="exercise-answer" data-exercise-answer>
+              {figure && (
+                <div className={styles.figure} data-detail="figure">
+                  {figure}
+                </div>
+              )}
+              <div className={styles.sections}>
+                {children}
+                <p className={styles.omissionNote} data-omission-note hidden>
+                  Part of the answer does not fit on this screen.
+                </p>
+              </div>
+            </div>
+          </>
+        )}
       </div>
     </LabPageFrame>
   )

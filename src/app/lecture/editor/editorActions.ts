@@ -60,14 +60,14 @@ export function moveDraftItemUpOrDown(id: DraftItemId, direction: -1 | 1): void 
   if (target !== undefined) moveDraftItemToTarget(id, target)
 }
 
-/** Adds a stop after the selected stop, and selects it. */
+/** Adds a stop after the selected stop, and selects it. Returns whether the draft has accepted it. */
 export function addStopAfterSelection(
   added: LectureStopWithOptionalId,
   selected = useLectureEditor.getState().selected,
-): void {
+): boolean {
   const stop = createDraftLectureStop(added)
   const options = { select: stop.id, announcement: `Added “${stop.title}”.` }
-  editDraft((draft) => addStopToDraft(draft, stop, selected), options)
+  return editDraft((draft) => addStopToDraft(draft, stop, selected), options)
 }
 
 function describeRemovedItem(draft: LectureDraft, id: DraftItemId): string {

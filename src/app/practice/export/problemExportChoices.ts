@@ -43,9 +43,19 @@ export function createProblemExportChoices(
   request: ProblemVariantsRequest,
   onWorksheet: () => void,
 ): ExportChoice[] {
+  return createChoicesOfFormat(format, (progress) => generateProblemVariants(request, progress.report), onWorksheet)
+}
+
+/** Returns the rows of all formats for a problem that already exists. */
+export const createExportChoicesOfProblem = (group: ProblemVariants): ExportChoice[] =>
+  (['html', 'moodle', 'qti'] as const).flatMap((format) => createChoicesOfFormat(format, async () => [group]))
+
+function createChoicesOfFormat(
+  format: QuizFormatName,
+  generate: (progress: ProgressReporter) => Promise<ProblemVariants[]>,
+  onWorksheet?: () => void,
+): ExportChoice[] {
   const { extension, mediaType, write } = QUIZ_FORMATS[format]
-  const generate = (progress: ProgressReporter): Promise<ProblemVariants[]> =>
-    generateProblemVariants(request, progress.report)
   const createDownload = (label: string): ExportFormat => ({
     label,
     extension,
@@ -62,7 +72,7 @@ export function createProblemExportChoices(
   }
   return createWorksheetChoices(async (progress) => {
     const groups = await generate(progress)
-    onWorksheet()
+    onWorksheet?.()
     return createWorksheetOfVariants(groups)
   })
 }

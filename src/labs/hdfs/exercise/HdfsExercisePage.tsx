@@ -17,10 +17,12 @@ import {
   parseFileSizeList,
 } from '../../../page-models/hdfs/write-exercise/settings.ts'
 import { formatProblemExercisePath } from '../../../problems/exercisePath.ts'
+import { drawHdfsPlacementFigure } from '../../../problems/hdfs/placementFigure.ts'
 import { ExerciseChoiceField, ExerciseNumberField, ExerciseTextField } from '../../../ui/exercise/ExerciseFields.tsx'
 import { ExercisePage } from '../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../ui/page/usePageState.ts'
 import type { LabPageProps } from '../../lab.ts'
+import { ProblemFigureView } from '../../ProblemFigureView.tsx'
 import { HdfsExerciseFigure } from './HdfsExerciseFigure.tsx'
 import {
   HdfsExerciseBlocksSection,
@@ -117,6 +119,15 @@ export function HdfsExercisePage(props: LabPageProps) {
       })}
       note={notes.filter(Boolean).join(' ')}
       scenario={() => createFileWriteScenario(write)}
+      givenFigure={
+        <ProblemFigureView
+          figure={drawHdfsPlacementFigure({
+            write,
+            description: 'The file and the racks',
+            formatSize: formatExactBinarySize,
+          })}
+        />
+      }
       figure={<HdfsExerciseFigure write={write} placement={placement} />}
     >
       {totals && <HdfsExerciseFilesSection files={totals.files} />}

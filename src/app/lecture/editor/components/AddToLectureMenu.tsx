@@ -2,18 +2,32 @@ import { ChevronDown, Plus } from 'lucide-react'
 import { useRef, useState } from 'react'
 import { flushSync } from 'react-dom'
 import type { LectureSectionWithOptionalIds, LectureStopWithOptionalId } from '../../../../engine/lecture/lectureIds.ts'
+import { findOwnProblem } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { addAssignmentSections } from '../../../assignments/teacher/assignmentDraft.ts'
 import { ChooseItemsDialog } from '../../../assignments/teacher/ChooseItemsDialog.tsx'
+import { OwnProblemDialog } from '../../../practice/own/OwnProblemDialog.tsx'
+import { createOwnProblemStop } from '../../../practice/own/ownProblemDraft.ts'
 import { AppMenu, AppMenuItem, AppMenuSeparator } from '../../../shell/AppMenu.tsx'
 import { choosePdfToImport } from '../draftCommands.ts'
 import { addStopAfterSelection } from '../editorActions.ts'
-import { editDraft } from '../editorStore.ts'
+import { editDraft, useLectureEditor } from '../editorStore.ts'
 import { NEW_LECTURE_SECTION } from '../model/addStop.ts'
 import { insertDraftSection } from '../model/draftEdits.ts'
-import { createDraftSection, type DraftItemId } from '../model/lectureDraft.ts'
+import { createDraftSection, type DraftItemId, listDraftStops } from '../model/lectureDraft.ts'
 import { NEW_PRACTICE_STOP, NEW_QUESTION_STOP, NEW_TEXT_STOP } from '../model/newScreens.ts'
 import { AddLectureStopDialog } from './AddLectureStopDialog.tsx'
+
+/** The problems of one sheet often share their values, so a new problem starts with those of the last one. */
+function findLastOwnProblem() {
+  const { draft } = useLectureEditor.getState()
+  return (draft ? listDraftStops(draft) : [])
+    .flatMap(({ practice: typeId, beats }) => {
+      const own = findOwnProblem(beats[0])
+      return typeId && own ? [{ typeId, own }] : []
+    })
+    .at(-1)
+}
 
 export function AddToLectureMenu({
   selected,
@@ -25,6 +39,7 @@ export function AddToLectureMenu({
   /** The search text with which the dialog opens. Undefined while the dialog is closed. */
   const [query, setQuery] = useState<string>()
   const [isChoosingItems, setIsChoosingItems] = useState(false)
+  const [isWritingProblem, setIsWritingProblem] = useState(false)
   const trigger = useRef<HTMLButtonElement>(null)
   const needsHeadline = useRef(false)
   const addSection = () => {
@@ -48,6 +63,7 @@ export function AddToLectureMenu({
     flushSync(() => {
       setQuery(undefined)
       setIsChoosingItems(false)
+      setIsWritingProblem(false)
     })
     trigger.current?.focus()
   }
@@ -81,6 +97,9 @@ export function AddToLectureMenu({
           Question
         </AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_PRACTICE_STOP)}>Practice problem</AppMenuItem>
+        <AppMenuItem hint="The simulator supplies the answer key" onSelect={() => setIsWritingProblem(true)}>
+          Problem with your own values…
+        </AppMenuItem>
         {!isAssignment && <AppMenuItem onSelect={() => setQuery('Live system:')}>Live system…</AppMenuItem>}
         {!isAssignment && <AppMenuItem onSelect={choosePdfToImport}>Pages of a PDF…</AppMenuItem>}
         <AppMenuSeparator />
@@ -92,6 +111,14 @@ export function AddToLectureMenu({
         </AppMenuItem>
       </AppMenu>
       {isChoosingItems && <ChooseItemsDialog isNew={false} onChoose={addItems} onClose={closeDialog} />}
+      {isWritingProblem && (
+        <OwnProblemDialog
+          initial={findLastOwnProblem()}
+          isNew
+          onSave={(type, own) => addStopAfterSelection(createOwnProblemStop(type, own))}
+          onClose={closeDialog}
+        />
+      )}
       {query !== undefined && <AddLectureStopDialog initialQuery={query} onClose={closeDialog} />}
     </>
   )

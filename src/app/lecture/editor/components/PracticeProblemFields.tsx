@@ -1,13 +1,17 @@
+import { findOwnProblem } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { PROBLEM_TYPES } from '../../../../problems/problemTypes.ts'
 import { editDraft, editKeyStep } from '../editorStore.ts'
 import { updateDraftStop } from '../model/draftEdits.ts'
 import type { DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
 import { LectureEditorTextField } from './FormControls.tsx'
+import { OwnProblemFields } from './OwnProblemFields.tsx'
 
 const MAX_SEED_DIGITS = 15
 
 export function PracticeProblemFields({ stop, keyStep }: { stop: DraftLectureStop; keyStep: DraftKeyStep }) {
+  const own = findOwnProblem(keyStep)
+  if (own) return <OwnProblemFields stop={stop} keyStep={keyStep} own={own} />
   return (
     <>
       <div className={styles.field}>

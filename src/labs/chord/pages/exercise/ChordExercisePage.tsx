@@ -7,7 +7,11 @@ import {
 import { solveChordExercise } from '../../../../page-models/chord/ring-exercise/solveExercise.ts'
 import { runChordExercise } from '../../../../problems/chord/exerciseScenario.ts'
 import { formatChordQuestion } from '../../../../problems/chord/ringText.ts'
-import { chipStyleOfExerciseNode, drawChordSolution } from '../../../../problems/chord/solutionFigure.ts'
+import {
+  chipStyleOfExerciseNode,
+  drawChordSolution,
+  drawGivenChordRing,
+} from '../../../../problems/chord/solutionFigure.ts'
 import { formatProblemExercisePath } from '../../../../problems/exercisePath.ts'
 import { ExercisePage } from '../../../../ui/exercise/ExercisePage.tsx'
 import { usePageState } from '../../../../ui/page/usePageState.ts'
@@ -58,6 +62,7 @@ export function ChordExercisePage(props: LabPageProps) {
               try: 1,
             })
       }
+      givenFigure={<ProblemFigureView figure={drawGivenChordRing(exercise)} />}
       figure={<ProblemFigureView figure={drawChordSolution(solution)} />}
     >
       {answer.kind === 'lookup' && answer.hops.length > 0 && (

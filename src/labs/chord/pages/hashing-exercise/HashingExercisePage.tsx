@@ -58,6 +58,7 @@ export function HashingExercisePage(props: LabPageProps) {
       note={!scenario && 'This exercise has no run, because Chord needs whole numbers and a ring size of at most 2³².'}
       scenario={scenario && (() => scenario)}
       tryFirstPath={tryFirstPath}
+      givenFigure={<ProblemFigureView figure={drawHashingExercise(size, { ...answer, rows: [], movedOnRing: [] })} />}
       figure={<ProblemFigureView figure={drawHashingExercise(size, answer)} />}
       fields={
         <>

@@ -8,7 +8,7 @@ import {
   wordCountExerciseUrlCodec,
 } from '../../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import { formatProblemExercisePath } from '../../../../problems/exercisePath.ts'
-import { useLectureTask } from '../../../../store/presentedStop.ts'
+import { useIsQuestionOpen, useLectureTask } from '../../../../store/presentedStop.ts'
 import { LabeledSelect } from '../../../../ui/controls/LabeledSelect.tsx'
 import {
   ExerciseChoiceField,
@@ -34,7 +34,9 @@ export function WordCountExercisePage(props: LabPageProps) {
   const key = answer.maps[0]?.emitted[0]?.[0]
   const { canExplore } = usePermissions()
   const isTask = useLectureTask() !== undefined
-  const hasAllOptions = canExplore && !isTask
+  const isQuestionOpen = useIsQuestionOpen()
+  // A question depends on every option, so none may be hidden.
+  const hasAllOptions = (canExplore && !isTask) || isQuestionOpen
   const [chosenWord, follow] = useState<string>()
   const counts = answer.reduces.flatMap(({ output }) => output)
   const [followed] = counts.find(([word]) => word === chosenWord) ?? greatest(counts, ([, count]) => count) ?? []
@@ -93,7 +95,7 @@ export function WordCountExercisePage(props: LabPageProps) {
               onChange={(words) => update({ words })}
             />
           )}
-          {followed !== undefined && !isTask && (
+          {followed !== undefined && !isTask && !isQuestionOpen && (
             <ExerciseQuestionFields>
               <LabeledSelect
                 label="Follow the word"

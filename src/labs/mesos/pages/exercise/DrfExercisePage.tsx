@@ -46,6 +46,7 @@ export function DrfExercisePage(props: LabPageProps) {
       }
       scenario={hasRounds ? () => createDrfScenario(exercise, solution, 'Your DRF exercise') : undefined}
       tryFirstPath={formatProblemExercisePath('mesos-drf', { ...formatDrfProblemFields(exercise), try: 1 })}
+      givenFigure={<ProblemFigureView figure={drawDrfAllocation(exercise)} />}
       figure={<ProblemFigureView figure={drawDrfAllocation(exercise, solution)} />}
     >
       <DrfFinalAllocationTable exercise={exercise} solution={solution} />
