@@ -1,7 +1,10 @@
+import { student } from './locators/assignmentStudent.ts'
 import { exercisePages } from './locators/exercisePages.ts'
 import { challenge } from './locators/exercises.ts'
-import { practice } from './locators/practice.ts'
+import { ownProblem, practice } from './locators/practice.ts'
+import { enterStudentId, openItem } from './support/assignmentStudent.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { openLectureFile } from './support/lectures.ts'
 import { paste } from './support/paste.ts'
 
 test('the MapReduce exercise groups the words of the splits, and opens as a run', async ({ page }) => {
@@ -85,4 +88,67 @@ test('"Let me try first" opens a form on the hashing, quorum and Mesos exercises
     await exercisePages.tryFirst(page).click()
     await expect(practice.parts(page), path).toHaveCount(partCount)
   }
+})
+
+test.describe('own values in an assignment', () => {
+  test.use({ fresh: true })
+
+  test('a teacher sets several problems on one ring', async ({ page }) => {
+    await open(page, '#/practice/chord-fingers/exercise')
+    await ownProblem.bits(page).fill('4')
+    await ownProblem.nodes(page).fill('2, 5, 9, 14')
+    await ownProblem.tables(page).fill('2, 9')
+    await expect(page.locator('[data-expected]')).toHaveText(['5', '5', '9', '14', '14', '14', '14', '2'])
+    await ownProblem.newAssignment(page).click()
+    await expect(ownProblem.edit(page)).toBeVisible()
+    await ownProblem.add(page).click()
+    await ownProblem.menuItem(page).click()
+    const dialog = page.getByRole('dialog')
+    await ownProblem.type(dialog).selectOption('chord-owner')
+    await ownProblem.keys(dialog).fill('alpha = 10')
+    await ownProblem.addAnother(dialog).click()
+    await ownProblem.type(dialog).selectOption('chord-join')
+    await ownProblem.keys(dialog).fill('3, 6, 7, 8')
+    await ownProblem.joins(dialog).fill('7')
+    await ownProblem.onlyMovedKeys(dialog).click()
+    const wording = 'Which keys move?'
+    await ownProblem.task(dialog).fill(wording)
+    await ownProblem.add(dialog).click()
+    const preview = page.frameLocator('iframe').first()
+    await expect(preview.locator('[data-problem^="chord-join/"]')).toContainText(wording)
+    await expect(preview.locator('[data-problem-part]')).toHaveCount(1)
+  })
+
+  test('a student sees no solution, and answers again after the values have changed', async ({ page }) => {
+    const question = { id: 'q', at: '', claim: 'Which keys move?', choices: [{ text: 'Key 2' }, { text: 'None' }] }
+    const createCopy = (keys: string, changed_at: string) => {
+      const own_problem = { values: { m: '4', nodes: 'A = 2, B = 9, C = 14', keys } }
+      const stops = [
+        { title: 'Join', page: 'chord/exercise', beats: [question] },
+        { title: 'Owner', practice: 'chord-owner', beats: [{ id: 'p', claim: 'Owner', own_problem }] },
+      ]
+      const assignment = { student_copy: true, changed_at }
+      return {
+        schema: 'clusterscope-lecture/1',
+        id: 'own',
+        title: 'Own',
+        assignment,
+        sections: [{ title: 'Chord', stops }],
+      }
+    }
+    await openLectureFile(page, createCopy('alpha = 10', '2031-05-01T10:00:00.000Z'))
+    await enterStudentId(page, 'ada')
+    await openItem(page, 0)
+    await student.choices(page).first().click()
+    await expect(page.locator('[data-exercise-given] svg')).toBeVisible()
+    await expect(page.locator('[data-exercise-answer]')).toHaveCount(0)
+    await openItem(page, 1)
+    await practice.fields(page).fill('14')
+    await openLectureFile(page, createCopy('alpha = 3', '2031-05-02T10:00:00.000Z'))
+    await openItem(page, 1)
+    await expect(ownProblem.changedNote(page)).toBeVisible()
+    await practice.fields(page).fill('9')
+    await expect(practice.fields(page)).toHaveValue('9')
+    await expect(ownProblem.changedNote(page)).toBeHidden()
+  })
 })

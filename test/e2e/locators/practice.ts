@@ -38,3 +38,22 @@ export const practice = {
   copyLinkItem: menuItem('Copy link to this problem'),
   heading: byRole('heading', /^Practice/),
 }
+
+/** The controls that set a problem with own values. */
+export const ownProblem = {
+  bits: byRole('textbox', 'ID bits (m)'),
+  nodes: byRole('textbox', 'Nodes'),
+  keys: byRole('textbox', 'Keys'),
+  tables: byRole('textbox', 'Table of node'),
+  joins: byRole('textbox', 'Node that joins'),
+  type: byRole('combobox', 'Type of problem'),
+  task: byRole('textbox', 'Task'),
+  onlyMovedKeys: button(/^Only this: Keys that move to node 7/),
+  newAssignment: button('Add to a new assignment'),
+  export: button('Worksheet or quiz…'),
+  add: button(/^Add$/),
+  addAnother: button('Add and write another'),
+  menuItem: menuItem(/^Problem with your own values/),
+  edit: button(/^Edit the values/),
+  changedNote: (scope: Scope) => scope.getByText(/Your teacher has changed this problem/),
+}

@@ -22,6 +22,9 @@ it.each([
   ['chord-fingers', { m: '3', nodes: '0, 1', node: '0', firstFinger: '0' }, [1, 0, 0]],
   ['chord-lookup', { ...CHORD, from: '8', key: '54', rule: 'beforeKey' }, [42, 56, [8, 42, 51, 56]]],
   ['chord-lookup', { ...CHORD, from: '8', key: '42', rule: 'atMostKey' }, [42, 42, [8, 42]]],
+  ['chord-lookup', { ...CHORD, from: '8', key: '5', rule: 'beforeKey' }, [8, [8]]],
+  ['chord-fingers', { m: '3', nodes: '0, 1', node: '0, 1', firstFinger: '0' }, [1, 0, 0, 0, 0, 0]],
+  ['chord-owner', { ...CHORD, keys: 'alpha = 7, beta = 7' }, [8, 8]],
   ['chord-join', { ...CHORD, keys: '24, 30', joins: '26' }, [32, 21, [24], [8, 14, 21, 56]]],
   ['chord-join', { m: '16', nodes: '9', keys: '', joins: '10', firstFinger: '0' }, [9, 9, [], [9]]],
   ['quorum-overlap', { n: '3', w: '1', r: '1' }, [0, 3, 2, 'No']],
@@ -82,14 +85,17 @@ it.each([
 ])('%s solves %j', async (type, texts, expected) => {
   const { problem, error } = await enter(type, texts)
   expect(error ?? problem.parts.map((part) => part.expected)).toEqual(expected)
-  expect(JSON.stringify([problem.draw(), problem.draw(expected), problem.parts])).not.toMatch(/NaN|undefined|null/)
+  // A check in the scenario of a part may require that a node does not exist yet.
+  expect(JSON.stringify([problem.draw(), problem.draw(expected), problem.parts])).not.toMatch(
+    /NaN|undefined|(?<!"equals":)null/,
+  )
   expectStepsInRun(problem, type)
 })
 
 it.each([
   ['chord-owner', { ...CHORD, keys: '64' }, 'keys'],
   ['chord-fingers', { ...CHORD, node: '9' }, 'node'],
-  ['chord-lookup', { ...CHORD, from: '8', key: '5', rule: 'beforeKey' }, 'key'],
+  ['chord-lookup', { ...CHORD, from: '8', key: '64', rule: 'beforeKey' }, 'key'],
   ['chord-lookup', { ...CHORD, from: '8', key: '9', rule: 'other' }, 'rule'],
   ['chord-join', { ...CHORD, keys: '', joins: '8' }, 'joins'],
   ['quorum-availability', { n: '3', votes: '2, 1', w: '1', r: '1' }, 'votes'],

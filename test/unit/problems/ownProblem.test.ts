@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { selectFieldTexts } from '../../../src/app/practice/own/ownProblemDraft.ts'
 import { gradeProblemAnswer } from '../../../src/assignments/gradeProblem.ts'
 import { hasPersonalNumbers, listAssignmentItems } from '../../../src/assignments/items.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
@@ -75,7 +76,7 @@ describe('a problem with own values', { tags: ['slow'] }, () => {
   })
 
   test('keeps its released seed', () => {
-    expect(getSeedOfOwnProblem('chord-join', join)).toMatchInlineSnapshot()
+    expect(getSeedOfOwnProblem('chord-join', join)).toBe(1_102_948_080_757)
   })
 
   test('accepts named nodes and two keys with one ID', async () => {
@@ -101,7 +102,8 @@ describe('a problem with own values', { tags: ['slow'] }, () => {
   })
 
   test.each(EXERCISE_TYPES)('of the type $id can be reworded, reduced to one part and exported', async (type) => {
-    const values = (await type.loadExercise()).example
+    const definition = await type.loadExercise()
+    const values = selectFieldTexts(definition, definition.example)
     const problem = await solve(type.id, { values, wording: 'My own task.', parts: [1] })
     expect(problem.parts).toHaveLength(1)
     for (const format of ['html', 'moodle'] as const)

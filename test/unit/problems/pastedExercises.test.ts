@@ -104,7 +104,7 @@ test.each([
   ['paxos-value', PAXOS, 'acceptors', 'A\t5\t3\t-\nB\t4\t-\t-', 'accepted 3 red'],
   ['quorum-availability', QUORUM, 'votes', 'N2\t2; N1\t1; N3\t1', 'order'],
   ['chord-fingers', { m: '4', node: '7', firstFinger: '0' }, 'nodes', '2, 7, B', 'write 0xB'],
-  ['chord-owner', { m: '6', keys: '9' }, 'nodes', 'A\t8; B\t14', 'seems to be a name'],
+  ['chord-owner', { m: '6', keys: '9' }, 'nodes', 'A\t8; B\t8', 'the same ID'],
   ['hdfs-placement', HDFS, 'file', '0 x 70 MB', 'count'],
   ['hdfs-placement', HDFS, 'file', 'log 2023 70 MB\nlog 2024 1 GB', 'columns are unclear'],
   ['hdfs-placement', HDFS, 'file', '30\t70 MB', 'columns are unclear'],
