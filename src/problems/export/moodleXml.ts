@@ -23,7 +23,7 @@ import { formatProblemSource } from './variants.ts'
 export function formatMoodleXml(groups: readonly ProblemVariants[]): string {
   const questions = groups.flatMap(({ type, problems }) => [
     formatMoodleCategory([type.topic, type.title]),
-    ...problems.map((problem) => formatQuestion(type, problem)),
+    ...problems.map((problem) => formatMoodleProblem(`${type.title}, ${formatProblemSource(problem)}`, problem)),
   ])
   return formatXmlDocument(wrapInXmlElement('quiz', ...questions))
 }
@@ -39,7 +39,7 @@ export function formatMoodleCategory(names: readonly string[]): string {
   )
 }
 
-function formatQuestion(type: ProblemVariants['type'], problem: PracticeProblem): string {
+export function formatMoodleProblem(name: string, problem: PracticeProblem): string {
   const figure = problem.draw()
   const solution = drawProblemSolution(problem)
   const question = [
@@ -53,7 +53,7 @@ function formatQuestion(type: ProblemVariants['type'], problem: PracticeProblem)
   return formatXmlElement(
     'question',
     { type: 'cloze' },
-    wrapInXmlElement('name', formatXmlTextElement('text', `${type.title}, ${formatProblemSource(problem)}`)),
+    wrapInXmlElement('name', formatXmlTextElement('text', name)),
     formatHtmlField('questiontext', question, formatFigureFile('problem.svg', figure)),
     formatHtmlField('generalfeedback', feedback, formatFigureFile('solution.svg', solution)),
     formatXmlTextElement('defaultgrade', problem.parts.length),

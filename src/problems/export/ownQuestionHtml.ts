@@ -1,3 +1,4 @@
+import type { PracticeProblem } from '../problem.ts'
 // The parts of a teacher's own question that Moodle XML and QTI share.
 
 import { fromBase64 } from '@exodus/bytes/base64.js'
@@ -111,4 +112,11 @@ export function listAcceptedEntries(entry: QuestionEntry): string[] {
     case 'written':
       return []
   }
+}
+
+/** A problem with own values, as an item of a teacher's quiz. */
+export interface OwnQuizProblem {
+  readonly name: string
+  readonly points: number
+  readonly problem: PracticeProblem
 }

@@ -1,17 +1,29 @@
 import { toBase64 } from '@exodus/bytes/base64.js'
 import { formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
-import { formatMoodleCategory } from './moodleXml.ts'
+import { formatMoodleCategory, formatMoodleProblem } from './moodleXml.ts'
 import {
   formatOwnQuestionHtml,
   formatOwnSolutionHtml,
   formatTextHtml,
   listAcceptedEntries,
+  type OwnQuizProblem,
   type OwnQuizQuestion,
 } from './ownQuestionHtml.ts'
 
 /** Writes a teacher's own questions as one category of a Moodle question bank. */
-export const formatOwnQuestionsForMoodle = (title: string, questions: readonly OwnQuizQuestion[]): string =>
-  formatXmlDocument(wrapInXmlElement('quiz', formatMoodleCategory([title]), ...questions.map(formatQuestion)))
+export const formatOwnQuestionsForMoodle = (
+  title: string,
+  questions: readonly (OwnQuizQuestion | OwnQuizProblem)[],
+): string =>
+  formatXmlDocument(
+    wrapInXmlElement(
+      'quiz',
+      formatMoodleCategory([title]),
+      ...questions.map((question) =>
+        'problem' in question ? formatMoodleProblem(question.name, question.problem) : formatQuestion(question),
+      ),
+    ),
+  )
 
 const formatHtmlField = (name: string, html: string, ...files: readonly string[]): string =>
   formatXmlElement(name, { format: 'html' }, formatXmlTextElement('text', html), ...files)

@@ -4,18 +4,29 @@ import {
   formatOwnSolutionHtml,
   formatTextHtml,
   listAcceptedEntries,
+  type OwnQuizProblem,
   type OwnQuizQuestion,
 } from './ownQuestionHtml.ts'
-import { formatQtiQuestionItem, type QtiInput } from './qtiItem.ts'
-import { hashQtiContent, QTI_FILE_BASE, zipQtiQuiz } from './qtiPackage.ts'
+import { formatQtiItem, formatQtiQuestionItem, type QtiInput } from './qtiItem.ts'
+import { addQtiProblemFigure, hashQtiContent, QTI_FILE_BASE, zipQtiQuiz } from './qtiPackage.ts'
 
 /** Creates a QTI 1.2 zip with one quiz, which asks a teacher's own questions in order. */
 export function createQtiPackageOfOwnQuestions(
   title: string,
-  questions: readonly OwnQuizQuestion[],
+  questions: readonly (OwnQuizQuestion | OwnQuizProblem)[],
 ): Uint8Array<ArrayBuffer> {
   const images: Record<string, Uint8Array> = {}
-  const items = questions.map((question) => {
+  const items = questions.map((question, i) => {
+    if ('problem' in question) {
+      const { name, points, problem } = question
+      // Two items may have the same values, but the identifier that follows from the seed must be unique.
+      return formatQtiItem(
+        { ...problem, type: `${problem.type}-${i + 1}` },
+        name,
+        addQtiProblemFigure(problem, images),
+        points,
+      )
+    }
     const html = formatOwnQuestionHtml(question, ({ extension, bytes }) => {
       const path = `images/${hashQtiContent(bytes)}.${extension}`
       images[path] = bytes

@@ -22,12 +22,12 @@ interface QtiItemText {
   readonly solutionHtml: string
 }
 
-/** Writes a problem as a QTI item that is worth one point. */
-export function formatQtiItem(problem: PracticeProblem, title: string, figureHtml: string): string {
+/** Writes a problem as a QTI item. */
+export function formatQtiItem(problem: PracticeProblem, title: string, figureHtml: string, points = 1): string {
   const ident = `clusterscope_${problem.type.replaceAll('-', '_')}_${problem.seed}`
   const question = createQtiQuestion(problem)
   const html = [formatPromptHtml(problem), figureHtml, question.instructionsHtml].join('\n')
-  return formatQtiQuestionItem({ ident, title, points: 1, html, solutionHtml: formatSolutionHtml(problem) }, question)
+  return formatQtiQuestionItem({ ident, title, points, html, solutionHtml: formatSolutionHtml(problem) }, question)
 }
 
 export function formatQtiQuestionItem(

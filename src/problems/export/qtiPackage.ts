@@ -1,6 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import { strToU8, zipSync } from 'fflate'
+import type { PracticeProblem } from '../problem.ts'
 import { formatFigureSvg } from './figureSvg.ts'
 import { formatXmlDocument, formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { formatFigureImageHtml } from './problemHtml.ts'
@@ -21,19 +22,24 @@ export function createQtiPackage(groups: readonly ProblemVariants[]): Uint8Array
   const title = formatProblemExportTitle(groups.map(({ type }) => type))
   const images: Record<string, Uint8Array> = {}
   const sections = groups.map(({ type, problems }) => {
-    const items = problems.map((problem) => {
-      // Pictures become course files, which students may be able to browse. So the package has no picture of a
-      // solution, and a file name does not reveal the seed.
-      const figure = problem.draw()
-      const svg = formatFigureSvg(figure)
-      const path = `images/${hashQtiContent(svg)}.svg`
-      images[path] = strToU8(svg)
-      const figureHtml = formatFigureImageHtml(figure, `${QTI_FILE_BASE}/${path}`)
-      return formatQtiItem(problem, `${type.title}, ${formatProblemSource(problem)}`, figureHtml)
-    })
+    const items = problems.map((problem) =>
+      formatQtiItem(problem, `${type.title}, ${formatProblemSource(problem)}`, addQtiProblemFigure(problem, images)),
+    )
     return formatRandomSection(formatProblemExportTitle([type]), items)
   })
   return zipQtiQuiz(title, sections, groups.length, images)
+}
+
+/**
+ * Adds a problem's figure to `images`, and returns its HTML. Pictures become course files, which students may be able to
+ * browse. So the package has no picture of a solution, and a file name does not reveal the seed.
+ */
+export function addQtiProblemFigure(problem: PracticeProblem, images: Record<string, Uint8Array>): string {
+  const figure = problem.draw()
+  const svg = formatFigureSvg(figure)
+  const path = `images/${hashQtiContent(svg)}.svg`
+  images[path] = strToU8(svg)
+  return formatFigureImageHtml(figure, `${QTI_FILE_BASE}/${path}`)
 }
 
 /** Packs one quiz. Each of its `sections` is an item or a group of items, and `images` has the files by their paths. */

@@ -1,3 +1,4 @@
+import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
 import { selectFieldTexts } from '../../../src/app/practice/own/ownProblemDraft.ts'
 import { gradeProblemAnswer } from '../../../src/assignments/gradeProblem.ts'
@@ -7,6 +8,8 @@ import { createStudentCopy } from '../../../src/assignments/studentCopy.ts'
 import { getSeedOfOwnProblem, type OwnProblem } from '../../../src/engine/lecture/ownProblem.ts'
 import { readLecture } from '../../../src/loading/readLecture.ts'
 import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
+import { formatOwnQuestionsForMoodle } from '../../../src/problems/export/ownQuestionsMoodle.ts'
+import { createQtiPackageOfOwnQuestions } from '../../../src/problems/export/ownQuestionsQti.ts'
 import { QUIZ_FORMATS } from '../../../src/problems/export/quizFormats.ts'
 import { loadOwnProblem, loadProblemOfScreen } from '../../../src/problems/loadProblemOfScreen.ts'
 
@@ -73,6 +76,15 @@ describe('a problem with own values', { tags: ['slow'] }, () => {
     expect(await grade({ ...join, wording: 'List the keys.' })).toMatchObject({ share: 1 })
     expect(await grade({ ...join, parts: [4] })).toMatchObject({ undecided: true })
     expect(await grade({ ...join, values: { ...join.values, joins: '8' } })).toMatchObject({ undecided: true })
+  })
+
+  test('is an item of the quiz that a sheet exports', async () => {
+    const problem = await solve('chord-join', join)
+    const items = ['1. Join', '2. Join'].map((name) => ({ name, points: 2, problem }))
+    expect(formatOwnQuestionsForMoodle('Sheet', items).match(/type="cloze"/g)).toHaveLength(2)
+    const files = Object.values(unzipSync(createQtiPackageOfOwnQuestions('Sheet', items)))
+    const identifiers = files.flatMap((bytes) => strFromU8(bytes).match(/<item ident="[^"]+"/g) ?? [])
+    expect(new Set(identifiers).size).toBe(2)
   })
 
   test('keeps its released seed', () => {

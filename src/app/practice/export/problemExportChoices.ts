@@ -67,7 +67,7 @@ function createChoicesOfFormat(
     return [{ name: 'Moodle XML', hint, formats: [createDownload('Download XML')] }]
   }
   if (format === 'qti') {
-    const hint = 'A quiz that gives each student a random variant. Only a completely correct answer gets the point.'
+    const hint = 'A quiz in which each student gets one variant. Only a completely correct answer gets the point.'
     return [{ name: 'QTI 1.2', hint, formats: [createDownload('Download zip')] }]
   }
   return createWorksheetChoices(async (progress) => {
