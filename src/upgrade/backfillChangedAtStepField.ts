@@ -11,7 +11,7 @@ export async function backfillChangedAtStepField(scenario: Scenario): Promise<Sc
   const branchStep = actions.find(({ at_event }) => at_event !== undefined)?.at_step
   if (beats === undefined || changed_at_step !== undefined || (basedOn ?? branchStep) === undefined) return scenario
   // The file has one hash for each version of each lesson's headlines, from the releases that did not write the field.
-  const { default: released } = await import('./releasedKeyStepHashes.json')
+  const { default: released } = await import('./releasedKeyStepHashes.json', { with: { type: 'json' } })
   const isInherited = released.includes(javaStringHash(beats.map(({ claim }) => claim).join('\n')))
   const step = basedOn === undefined && branchStep !== undefined ? branchStep + 1 : 0
   return isInherited ? markScenarioChangedAtStep(scenario, step) : scenario

@@ -43,7 +43,7 @@ interface FirstReleaseRun {
  * step at each position of the variant comparison page.
  */
 export async function loadFirstReleaseNameLookup(scenario: string): Promise<FirstReleaseNameLookup | undefined> {
-  const { default: runs } = await import('./firstRelease.json')
+  const { default: runs } = await import('./firstRelease.json', { with: { type: 'json' } })
   const run = (runs as Readonly<Record<string, FirstReleaseRun>>)[scenario]
   if (run === undefined) return undefined
   const nameMessage = createRepeatedNameSuffixer()

@@ -34,7 +34,7 @@ const CHANGED_DEFAULTS: Readonly<Record<string, object>> = { mesos: { report_int
 async function findFirstReleaseScenario(
   scenario: Scenario,
 ): Promise<{ readonly name: string; readonly scenario: Scenario } | undefined> {
-  const { default: documents } = await import('./firstReleaseScenarios.json')
+  const { default: documents } = await import('./firstReleaseScenarios.json', { with: { type: 'json' } })
   const wanted = formatRunInputs(scenario)
   for (const [name, document] of Object.entries(documents)) {
     if (document.lab !== scenario.lab) continue

@@ -1,3 +1,4 @@
+import { toWholeLectureId } from '../../../src/app/lecture/lectureTitles.ts'
 import { findScreenOfPath } from '../../../src/app/lecture/routing/screenPaths.ts'
 import { parsePracticeRoute } from '../../../src/app/practice/practiceRoute.ts'
 import { loadLabWithContents } from '../../../src/app/shell/labLoaders.ts'
@@ -41,8 +42,8 @@ export async function checkAppUrls(page: Page): Promise<string[]> {
 async function checkAppPath(path: string): Promise<readonly string[]> {
   if (path === '/' || path === '/teach' || path === '/grade') return []
   const [, labId, pageId = '', ...rest] = path.split('/')
-  if ([...LECTURE_AND_CHAPTER_IDS, ...ASSIGNMENT_IDS].includes(labId)) {
-    const lecture = await publicLecture(labId)
+  if ([...LECTURE_AND_CHAPTER_IDS, ...ASSIGNMENT_IDS].includes(toWholeLectureId(labId))) {
+    const lecture = await publicLecture(toWholeLectureId(labId))
     const parsed = readLectureScreenPath(path, labId, lecture)
     return parsed.target === undefined || findScreenOfPath(lecture, parsed) ? [] : ['no such screen']
   }
