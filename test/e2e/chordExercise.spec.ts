@@ -71,3 +71,11 @@ test('a projector shows all finger tables of ten nodes, and only the changed tab
   await page.keyboard.press('Escape')
   await expect(rows).toHaveCount(20)
 })
+
+test('a projector keeps the ring and all finger tables of twelve nodes', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 })
+  await open(page, '#/chord/exercise/m=6&joins=26&nodes=1,8,11,14,21,32,38,42,48,51,56,60')
+  await enterPresenterMode(page)
+  await expect(page.locator('[data-table-of]:visible')).toHaveCount(13)
+  await expect(page.locator('[data-detail="figure"]')).toBeVisible()
+})

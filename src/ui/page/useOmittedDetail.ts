@@ -19,9 +19,20 @@ export function useOmittedDetail(content: HtmlElementRef): void {
   const { isFixed, isExported } = usePageBox()
   useFontsLoaded()
   // Any render may change the content.
-  useLayoutEffect(() =>
-    isFixed && content.current ? omitDetailUntilContentFits(content.current, isExported) : undefined,
-  )
+  useLayoutEffect(() => {
+    const element = content.current
+    if (!isFixed || element === null) return undefined
+    let restore = omitDetailUntilContentFits(element, isExported)
+    // This effect runs before those of the page's frame, which can still change the available space.
+    const frame = requestAnimationFrame(() => {
+      restore()
+      restore = omitDetailUntilContentFits(element, isExported)
+    })
+    return () => {
+      cancelAnimationFrame(frame)
+      restore()
+    }
+  })
 }
 
 /** Returns a function that shows everything again. */
