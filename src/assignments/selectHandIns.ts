@@ -104,9 +104,3 @@ function mergeIdenticalFiles(files: readonly ReceivedFile[]): WithCopies<Receive
     })
   })
 }
-
-/** Identical hand-ins are separate only if their submitters differ. */
-export const findSameHandInOfOtherSubmitter = (
-  own: SelectedHandIn,
-  handIns: readonly SelectedHandIn[],
-): SelectedHandIn | undefined => handIns.find((one) => one !== own && one.fingerprint === own.fingerprint)

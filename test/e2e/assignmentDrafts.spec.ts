@@ -2,6 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import type { APIRequestContext, Page, TestInfo } from '@playwright/test'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
+import { gradingPage } from './locators/assignmentResults.ts'
 import { student } from './locators/assignmentStudent.ts'
 import { assignmentDrafts, assignmentEditor, handOut, password } from './locators/assignmentTeacher.ts'
 import { jobEditor } from './locators/mapreduce.ts'
@@ -16,7 +17,7 @@ import {
   saveTeacherFile,
 } from './support/assignmentTeacher.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { pickFiles } from './support/grading.ts'
+import { pickFiles, readScores } from './support/grading.ts'
 import { openFunctions } from './support/mapreduce.ts'
 
 test.use({ fresh: true })
@@ -187,6 +188,29 @@ test('the single file encrypts a teacher’s trial answers and job drafts', asyn
   await expect(student.overview(page)).toBeVisible()
   await openItem(page, 0)
   await expect(task.code(task.panel(page), 'map')).toHaveText(code('trial'))
+})
+
+test('the single file encrypts the stored hand-ins', async ({ page, request }, testInfo) => {
+  const app = await saveApp(testInfo, request)
+  const handIn = { schema: 'clusterscope-handin/1', assignment: 'assignment-quorums', student: 'ada', answers: {} }
+  await page.goto(`${app}#/grade`)
+  await pickFiles(page, [{ name: 'ada.json', content: JSON.stringify(handIn) }])
+  await expect(password.fields(page)).toHaveCount(2)
+  await page.keyboard.press('Escape')
+  await gradingPage.enterPassword(page).click()
+  await enterPassword(page)
+  await expect(gradingPage.saved(page)).toBeVisible()
+  await readStoragesFromOtherFile(page, testInfo)
+  const stored = await page.evaluate(async () => {
+    const toPromise = <Result>(sent: IDBRequest<Result>) =>
+      new Promise<Result>((resolve) => sent.addEventListener('success', () => resolve(sent.result)))
+    const database = await toPromise(indexedDB.open('clusterscope.grading'))
+    return toPromise(database.transaction('results').objectStore('results').getAll())
+  })
+  expect(stored).toEqual([expect.stringMatching(/^clusterscope-encrypted\/1:[\w.:-]+$/)])
+  await page.goto(`${app}#/grade`)
+  await enterPassword(page)
+  expect(await readScores(page)).toEqual({ ada: 0 })
 })
 
 test('the single file encrypts the drafts of version 1.0, and loses none', async ({ page, request }, testInfo) => {

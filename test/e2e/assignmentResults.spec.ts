@@ -1,4 +1,5 @@
-import { mkdirSync, writeFileSync } from 'node:fs'
+import { execFileSync } from 'node:child_process'
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate'
 import { gradeHandIns } from '../../src/assignments/grade.ts'
@@ -19,9 +20,18 @@ import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { createAssignment, saveTeacherFile } from './support/assignmentTeacher.ts'
 import { expect, open, test } from './support/fixtures.ts'
-import { downloadWith, dropFiles, openStudent, pickFiles, readScores, replayAnswer } from './support/grading.ts'
+import {
+  deleteResults,
+  downloadFromMenu,
+  downloadWith,
+  dropFiles,
+  openStudent,
+  pickFiles,
+  readScores,
+  replayAnswer,
+} from './support/grading.ts'
 
-// The results stay in memory, so a reused page would bring them into the next test.
+// The results also stay in memory, so a reused page would bring them into the next test.
 test.use({ fresh: true })
 
 const TASK = 'task-cause-a-stale-read'
@@ -56,7 +66,7 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
   await page.goto('./#/grade')
   await expect(gradingPage.addFiles(page)).toBeVisible()
   await dropFiles(page, [zip])
-  await expect(gradingPage.headline(page)).toHaveText(/^3 of 4 .* item 3 /)
+  await expect(gradingPage.headline(page)).toHaveText(/^3 students .* 1 file /)
   await expect(gradingPage.assignment(page)).toHaveValue(assignment.id)
   await expect(gradingPage.automaticChoice(page)).toBeVisible()
   expect(await readScores(page)).toEqual(Object.fromEntries(expected.students.map(({ id, score }) => [id, score])))
@@ -64,12 +74,12 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
   await expect(gradingPage.notes(page)).toContainText('../<b>s3')
   await expectNoViolations(page, 'class results')
 
-  const csv = await downloadWith(gradingPage.downloadCsv(page))
+  const csv = await downloadFromMenu(page, gradingPage.downloadCsv)
   expect(String(csv.content)).toBe(formatGradebookCsv(assignment, expected))
-  const feedback = unzipSync((await downloadWith(gradingPage.downloadAllFeedback(page))).content)
-  expect(Object.keys(feedback)).toEqual(['feedback-b-s3.txt', 'feedback-s1.txt', 'feedback-s2.txt'])
+  const feedback = unzipSync((await downloadFromMenu(page, gradingPage.downloadAllFeedback)).content)
+  expect(Object.keys(feedback)).toEqual([2, 0, 1].map((i) => `Student_${i}_assignsubmission_file/feedback.txt`))
   const single = await downloadWith(gradingPage.downloadFeedback(await openStudent(page, 's2')))
-  expect(String(single.content)).toBe(strFromU8(feedback[single.name]))
+  expect(String(single.content)).toBe(strFromU8(feedback['Student_1_assignsubmission_file/feedback.txt']))
   await page.keyboard.press('Escape')
 
   // The answer key gets into neither the URL nor a storage.
@@ -80,6 +90,8 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
         Object.entries(storage).sort(([a], [b]) => a.localeCompare(b)),
       ),
     ])
+  await gradingPage.itemsTab(page).click()
+  await expect(gradingPage.summary(page)).toHaveText(/^3 of 4 .* item 3 /)
   const traces = await readTraces()
   for (const [id, show, text, previewText] of [
     [TASK, gradingPage.solution, /Step \d+: /, 'N1'],
@@ -93,10 +105,96 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
   }
   expect(await readTraces()).toEqual(traces)
 
-  await expect(await replayAnswer(page, 's2', TASK)).toHaveTitle(/^s2: /)
+  const replay = await replayAnswer(page, 's2', TASK)
+  await expect(replay).toHaveTitle(/^s2: /)
+  await expect(gradingPage.missedGoal(replay).first()).toBeVisible()
   await expect(await replayAnswer(page, 's2', PROBLEM)).toHaveURL(/#\/quorum\/~/)
+  await gradingPage.itemsTab(page).click()
   await gradingPage.wrongAnswer(gradingPage.item(page, QUESTION)).click()
   expect(Object.keys(await readScores(page))).toEqual(['../<b>s3', 's2'])
+})
+
+test('decisions survive a reload and a second tab, and the downloads equal the command’s files', async ({
+  page,
+  context,
+}, testInfo) => {
+  const assignment = await publicLecture('assignment-quorums')
+  const createZip = async (name: string, answers: Record<number, [student: string, answer: string]>) => {
+    const entries: Record<string, Uint8Array> = {}
+    for (const [n, [student, answer]] of Object.entries(answers))
+      entries[`User ${n}_510${n}_assignsubmission_file/a.json`] = strToU8(
+        (await createFile(assignment, student, { [QUESTION]: answer })).content,
+      )
+    return { name, content: zipSync(entries) }
+  }
+  const zip = await createZip('moodle.zip', { 1: ['s1', 'four'], 2: ['s2', 'four'], 3: ['s30', 'R = 3'] })
+  const { max } = (await gradeHandIns(assignment, [zip], options)).students[0]
+  const rows = [1, 2, 3, 4].map(
+    (n) => `Participant 510${n},User ${n},s${n},Submitted${n === 2 ? ' - 1 day late' : ''},,${max}.00,-`,
+  )
+  const header = '\uFEFFIdentifier,Full name,ID number,Status,Grade,Maximum Grade,Last modified (grade)'
+  const list = { name: 'worksheet.csv', content: [header, ...rows, ''].join('\r\n') }
+  await page.goto('./#/grade')
+  await pickFiles(page, [zip, list])
+  await expect(gradingPage.headline(page)).toHaveText(/^3 of 4 .* 2 cases /)
+  await expect(gradingPage.classListRows(page)).toHaveText([/\+ \?/, /Late/, /s30/, /s4–/])
+  const answer = gradingPage.answerToMark(page, 'four')
+  await gradingPage.otherPoints(answer).fill('0,25')
+  await gradingPage.addComment(answer).click()
+  await gradingPage.comment(answer).fill('Choose from the list.')
+  await page.keyboard.press('Enter')
+  await expectNoViolations(page, 'cases to decide')
+
+  const tab = await context.newPage()
+  await tab.goto('./#/grade')
+  await expect(gradingPage.comment(tab)).toHaveValue('Choose from the list.')
+  await gradingPage.countForSubmitter(tab).click()
+  await gradingPage.points(gradingPage.item(await openStudent(page, 's3'), QUESTION), 1).click()
+  await page.keyboard.press('Escape')
+  const dialog = await openStudent(page, 's2')
+  await gradingPage.adjustBy(dialog).fill('-1')
+  await gradingPage.adjustmentReason(dialog).fill('Late')
+  await page.keyboard.press('Enter')
+  await expectNoViolations(page, 'a student’s answers')
+  const scores = { s1: max - 0.75, s2: max - 1.75, s3: max }
+  await expect.poll(() => readScores(tab)).toEqual(scores)
+  await tab.close()
+  await page.reload()
+  expect(await readScores(page)).toEqual(scores)
+
+  const decisions = await downloadFromMenu(page, gradingPage.downloadDecisions)
+  const path = (name: string) => testInfo.outputPath(name)
+  for (const { name, content } of [zip, list, decisions]) writeFileSync(path(name), content)
+  const files = {
+    decisions: decisions.name,
+    roster: list.name,
+    gradebook: 'out.csv',
+    csv: 'items.csv',
+    feedback: 'out.zip',
+  }
+  const flags = Object.entries(files).flatMap(([flag, name]) => [`--${flag}`, path(name)])
+  execFileSync(process.execPath, [
+    'src/cli/main.ts',
+    'grade',
+    'public/lectures/assignment-quorums.json',
+    path(zip.name),
+    ...flags,
+  ])
+  const download = async (entry: typeof gradingPage.downloadCsv) => (await downloadFromMenu(page, entry)).content
+  expect(String(await download(gradingPage.downloadClassList))).toBe(readFileSync(path(files.gradebook), 'utf8'))
+  expect(String(await download(gradingPage.downloadCsv))).toBe(readFileSync(path(files.csv), 'utf8'))
+  expect(unzipSync(await download(gradingPage.downloadAllFeedback))).toEqual(
+    unzipSync(readFileSync(path(files.feedback))),
+  )
+
+  await deleteResults(page)
+  await pickFiles(page, [zip, list, decisions])
+  await gradingPage.applyDecisions(page).click()
+  await expect.poll(() => readScores(page)).toEqual(scores)
+  await pickFiles(page, [await createZip('later.zip', { 1: ['s1', 'five'] })])
+  await gradingPage.toDecideTab(page).click()
+  await expect(gradingPage.lapsed(page)).toContainText('s1')
+  expect(await readScores(page)).toEqual({ ...scores, s1: max - 1 })
 })
 
 test('the assignment is read from a folder, and the teacher chooses between two files with one ID', async ({
@@ -114,14 +212,16 @@ test('the assignment is read from a folder, and the teacher chooses between two 
   await gradingPage.addFolder(page).click()
   await (await chooser).setFiles(folder)
   await expect(gradingPage.automaticChoice(page)).toContainText('class/homework.json')
-  await expect(gradingPage.headline(page)).toHaveText(/^2 files/)
+  await expect(gradingPage.headline(page)).toHaveText(/^2 students/)
   const { s1, s2 } = await readScores(page)
   expect(s1).toBeLessThan(s2)
 
   await pickFiles(page, [{ ...(await createFile(assignment, 's1')), name: 'late.json' }])
-  await expect(gradingPage.duplicates(page).getByRole('radio', { checked: false })).toHaveCount(2)
+  await expect(gradingPage.headline(page)).toHaveText(/ 1 case /)
   expect(await readScores(page)).toEqual({ s2 })
-  await gradingPage.duplicateFile(page, 'late.json').check()
+  await gradingPage.toDecideTab(page).click()
+  await expect(gradingPage.identityCases(page).getByRole('button', { pressed: true })).toHaveCount(0)
+  await gradingPage.countOnly(page, 'late.json').click()
   expect(await readScores(page)).toEqual({ s1: s2, s2 })
 })
 
@@ -138,22 +238,23 @@ test('a later download replaces the files of its submitters, and undecided answe
   }
   await page.goto('./#/grade')
   await pickFiles(page, [zip('moodle.zip', { 1: s1, 2: s2.slice(0, -9), 4: s4, 6: '%PDF-1.7' })])
-  await expect(gradingPage.headline(page)).toHaveText(/^2 of 4 /)
+  await expect(gradingPage.headline(page)).toHaveText(/^2 students .* 2 files /)
 
   const s3 = await create('s3', { [QUESTION]: 'R = 40' })
   await pickFiles(page, [zip('moodle (1).zip', { 2: s2, 3: s3, 4: s4, 5: s4, 6: '%PDF-1.7' })])
-  await expect(gradingPage.headline(page)).toHaveText(/^3 of 6 /)
+  await expect(gradingPage.headline(page)).toHaveText(/^5 students .* 1 file .* 2 cases /)
+  await expect(gradingPage.copiedFile(page)).toBeVisible()
   const scores = await readScores(page)
   expect(scores).toEqual({ s1: scores.s1, s2: scores.s1, s3: scores.s1 - 1 })
   await expect(gradingPage.replaced(page)).toHaveText(/ 1 .*5102.*moodle\.zip\/.*moodle \(1\)\.zip\//)
   await expect(gradingPage.rejected(page)).toHaveText(/^1 .*5106/)
-  await expect(gradingPage.copiedFile(page)).toBeVisible()
 
+  await gradingPage.itemsTab(page).click()
   await expect(gradingPage.noWrongAnswers(gradingPage.item(page, QUESTION))).toBeVisible()
   await gradingPage.undecidedAnswers(gradingPage.item(page, QUESTION)).click()
-  await expect(gradingPage.studentRows(page)).toHaveText([/^s3.*1 undecided/])
+  await expect(gradingPage.studentRows(page)).toHaveText([/^s3.*\+ \? 1 /])
   await expectNoViolations(page, 'undecided answers')
-  const csv = await downloadWith(gradingPage.downloadCsv(page))
+  const csv = await downloadFromMenu(page, gradingPage.downloadCsv)
   expect(String(csv.content)).toMatch(/,Undecided\r\n.*,\r\n.*,\r\ns3,.*,item 3\r\n$/)
   await expect(gradingPage.item(await openStudent(page, 's3'), QUESTION)).toContainText('Undecided')
 })
@@ -161,7 +262,7 @@ test('a later download replaces the files of its submitters, and undecided answe
 async function expectScores(page: Page, scores: Record<string, number>, max: number) {
   await expect(gradingPage.version(page, 'Week 5', max)).toBeVisible()
   await expect.poll(() => readScores(page)).toEqual(scores)
-  const [, ...rows] = String((await downloadWith(gradingPage.downloadCsv(page))).content)
+  const [, ...rows] = String((await downloadFromMenu(page, gradingPage.downloadCsv)).content)
     .trim()
     .split('\r\n')
   expect(rows.map((row) => row.split(',', 3).join())).toEqual(
@@ -199,6 +300,7 @@ test('the scores follow each correction of an assignment after the hand-ins came
     await assignmentEditor.personalNumbers(page).click()
     await teachPage.open(page).first().click()
     await gradingPage.linkOnTeachPage(page).click()
+    await gradingPage.itemsTab(page).click()
     await expect(gradingPage.otherNumbers(page, 2)).toBeVisible()
     await expect(gradingPage.item(page, id)).toContainText('R = 4 replicas')
     await expectScores(page, { ada: 7, ben: 2 }, 7)
@@ -232,7 +334,7 @@ test('endless loops can be canceled, and one of them costs only its own points',
   await expect(gradingPage.progress(page)).toHaveAttribute('value', /^0\./)
   await gradingPage.cancel(page).click()
   await expect(gradingPage.gradeRemaining(page)).toBeVisible()
-  await gradingPage.removeAllFiles(page).click()
+  await deleteResults(page)
 
   const files = [await createLoop(1), await createFile(assignment, 's2')]
   await pickFiles(page, files)

@@ -46,7 +46,11 @@ export class EncryptedStorage implements TextStorage {
 
   /** Returns null for a value whose password is missing, and a value that is not encrypted as it is. */
   getItem(name: string): string | null {
-    const stored = this.#storage().getItem(name)
+    return this.decrypt(name, this.#storage().getItem(name))
+  }
+
+  /** Like `getItem`, for a value that the caller keeps in another storage. */
+  decrypt(name: string, stored: string | null): string | null {
     const lock = parseLock(stored)
     if (stored === null || lock === undefined) return stored
     const ciphertext = fromBase64url(stored.slice(PREFIX.length + lock.length + 1))
@@ -55,10 +59,15 @@ export class EncryptedStorage implements TextStorage {
 
   /** Throws if the password is missing, so it never overwrites a value that it cannot read. */
   setItem(name: string, text: string): void {
-    const lock = parseLock(this.#storage().getItem(name)) ?? this.#lockOfNewValues ?? ''
+    this.#storage().setItem(name, this.encrypt(name, text, this.#storage().getItem(name)))
+  }
+
+  /** Like `setItem`, but returns the value that must take the place of `replaced`. */
+  encrypt(name: string, text: string, replaced: string | null): string {
+    const lock = parseLock(replaced) ?? this.#lockOfNewValues ?? ''
     // Compression makes up for base64, so that an encrypted value fits where the plain value was.
     const ciphertext = this.#createCipher(lock, name).encrypt(deflateSync(strToU8(text), { level: 1 }))
-    this.#storage().setItem(name, `${PREFIX}${lock}:${toBase64url(ciphertext)}`)
+    return `${PREFIX}${lock}:${toBase64url(ciphertext)}`
   }
 
   removeItem(name: string): void {
@@ -76,13 +85,17 @@ export class EncryptedStorage implements TextStorage {
     return this.#lockOfNewValues !== undefined
   }
 
+  isOpen(lock: Lock): boolean {
+    return this.#keys.has(lock)
+  }
+
   isEncrypted(name: string): boolean {
     return parseLock(this.#storage().getItem(name)) !== undefined
   }
 
   /** Returns the lock of a value that cannot be read yet. */
-  findMissingLock(name: string): Lock | undefined {
-    const lock = parseLock(this.#storage().getItem(name))
+  findMissingLock(name: string, stored = this.#storage().getItem(name)): Lock | undefined {
+    const lock = parseLock(stored)
     return lock === undefined || this.#keys.has(lock) ? undefined : lock
   }
 

@@ -27,14 +27,18 @@ export async function dropFiles(page: Page, files: readonly HandInFile[]) {
 
 /** Returns the scores in the visible page of the students' table, by student ID. */
 export async function readScores(page: Page): Promise<Record<string, number>> {
+  await gradingPage.studentsTab(page).click()
   const rows = await gradingPage
     .studentRows(page)
-    .evaluateAll((all) => all.map(({ children: [id, score] }) => [id?.textContent, score?.textContent]))
+    .evaluateAll((all) =>
+      all.map(({ children: [id, score] }) => [id?.querySelector('button')?.textContent, score?.textContent]),
+    )
   return Object.fromEntries(rows.map(([id, score]) => [id, Number.parseFloat(score ?? '')]))
 }
 
 /** Opens the dialog with a student's answers and returns it. */
 export async function openStudent(page: Page, studentId: string): Promise<Locator> {
+  await gradingPage.studentsTab(page).click()
   await gradingPage.student(page, studentId).click()
   return page.getByRole('dialog')
 }
@@ -53,6 +57,17 @@ export async function replayAnswer(page: Page, studentId: string, itemId: string
   const tab = await openInNewTab(gradingPage.replay(gradingPage.item(await openStudent(page, studentId), itemId)))
   await page.keyboard.press('Escape')
   return tab
+}
+
+export async function downloadFromMenu(page: Page, entry: typeof gradingPage.downloadCsv) {
+  await gradingPage.downloadMenu(page).click()
+  return downloadWith(entry(page))
+}
+
+export async function deleteResults(page: Page) {
+  await gradingPage.deleteResults(page).click()
+  await gradingPage.deleteEverything(page).click()
+  await gradingPage.chooseFiles(page).waitFor()
 }
 
 export async function downloadWith(button: Locator) {

@@ -1,19 +1,19 @@
 import { useCallback } from 'react'
 import { type AssignmentItem, findSeedOfAnswer } from '../../../assignments/items.ts'
+import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { formatProblemPath } from '../../practice/practiceRoute.ts'
 import { evaluateGoalsOnPage } from './itemLinks.ts'
 import { NewTabLink, ReplayLink } from './ReplayLink.tsx'
-import type { GradedHandIn } from './studentResults.ts'
 import { useAsyncValue } from './useAsyncValue.ts'
 
 interface AnswerLinksProps {
   assignment: LectureDocument
   item: AssignmentItem
   number: number
-  student: GradedHandIn
+  student: MarkedStudent
 }
 
 /** Leads to the problem and the run behind one student's answer. */

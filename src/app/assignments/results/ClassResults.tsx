@@ -1,22 +1,27 @@
-import { Download } from 'lucide-react'
 import { useMemo, useState } from 'react'
 import { listAssignmentItems } from '../../../assignments/items.ts'
-import type { GradesByFingerprint } from '../../../assignments/markClass.ts'
+import { type GradesByFingerprint, markClass } from '../../../assignments/markClass.ts'
+import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import type { HandInSelection } from '../../../assignments/selectHandIns.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
+import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
+import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import { HasFormulasContext } from '../../../ui/formula/TextWithFormulas.tsx'
+import { AnswerGroups } from './AnswerGroups.tsx'
+import { ClassListTable } from './ClassListTable.tsx'
+import { countOpenCases, describeClassStatus } from './classStatus.ts'
 import { applyStudentFilter, describeClass, type StudentFilter, summarizeClass } from './classSummary.ts'
-import { downloadFeedbackOfClass, downloadGradebook } from './downloads.ts'
-import { DuplicateFiles, HandInNotes, RejectedFiles, ReplacedFiles } from './FileProblems.tsx'
+import { DownloadMenu } from './DownloadMenu.tsx'
+import { HandInNotes, MissingStudents, RejectedFiles, ReplacedFiles } from './FileProblems.tsx'
 import styles from './GradingPage.module.css'
-import { useGrading } from './gradingStore.ts'
+import { listUngradedHandIns, useGrading } from './gradingStore.ts'
 import { ItemTable } from './ItemTable.tsx'
+import { hasCases, OpenCases } from './OpenCases.tsx'
 import { StudentDialog } from './StudentDialog.tsx'
 import { StudentTable } from './StudentTable.tsx'
-import { listStudents } from './studentList.ts'
-import { collectStudentResults, type GradedHandIn, listUngradedHandIns } from './studentResults.ts'
+
+type Tab = 'decide' | 'students' | 'items'
 
 interface ClassResultsProps {
   assignment: LectureDocument
@@ -25,77 +30,110 @@ interface ClassResultsProps {
 }
 
 export function ClassResults({ assignment, selection, grades }: ClassResultsProps) {
-  const choices = useGrading((state) => state.choices)
-  const [filter, setFilter] = useState<StudentFilter>()
-  const [openStudent, setOpenStudent] = useState<GradedHandIn>()
-  const { students, duplicates } = useMemo(
-    () => collectStudentResults(selection, grades, choices),
-    [selection, grades, choices],
+  const decisions = useGrading((state) => state.decisions)
+  const roster = useGrading((state) => state.classList?.roster)
+  const marks = useMemo(
+    () => markClass(assignment, selection, grades, { decisions, roster }),
+    [assignment, selection, grades, decisions, roster],
   )
+  const { students, rejected, replaced, missing, lapsed } = marks
   const items = useMemo(() => listAssignmentItems(assignment), [assignment])
   const summary = useMemo(() => summarizeClass(items, students), [items, students])
-  const { handInsByStudent, rejected, replaced } = selection
-  const unchosenCount = duplicates.filter(({ chosen }) => !chosen).length
-  const undecidedCount = summary.items.flatMap(({ undecided }) => undecided).length
-  // A download must not lack the students whose files are still waiting.
-  const canDownload = students.length > 0 && listUngradedHandIns(selection, grades).length === 0
-  const { start, finding } = describeClass(summary, [...handInsByStudent.values()].flat().length + rejected.length)
-  const sortById = () => listStudents(students, '', { by: 'id', isDescending: false })
+  const [chosenTab, setChosenTab] = useState<Tab>()
+  const tab = chosenTab ?? (hasCases(marks) ? 'decide' : 'students')
+  const [filter, setFilter] = useState<StudentFilter>()
+  const [openKey, setOpenKey] = useState<string>()
+  const [markedItemId, setMarkedItemId] = useState<string>()
+  const onOpen = ({ key }: MarkedStudent) => setOpenKey(key)
+  const openStudent = [...students, ...marks.cases.flatMap(({ handIns }) => handIns)].find(({ key }) => key === openKey)
+  const marked = summary.items.find(({ item }) => item.id === markedItemId)
+  const { facts, task } = describeClassStatus(marks)
+  const { start, finding } = describeClass(
+    summary,
+    [...selection.handInsByStudent.values()].flat().length + rejected.length,
+  )
+  const showStudents = (chosen: StudentFilter | undefined) => {
+    setFilter(chosen)
+    if (chosen) setChosenTab('students')
+  }
+  const fileProblems = (
+    <>
+      <RejectedFiles rejected={rejected} />
+      <ReplacedFiles replaced={replaced} />
+      <HandInNotes students={students} onOpen={onOpen} />
+    </>
+  )
   return (
     <HasFormulasContext value={assignment.formulas ?? false}>
       <div className={styles.headline}>
         <p role="status" data-headline>
-          {start}
-          {finding && <mark>{finding}</mark>}.
+          {facts} {task && <mark>{task}</mark>}{' '}
+          {lapsed.length > 0 && (
+            <mark>{formatCountWithSeparators(lapsed.length, 'decision has', 'decisions have')} lapsed.</mark>
+          )}
         </p>
-        {canDownload && (
-          <div className={styles.toolbar}>
-            <Button onClick={() => downloadFeedbackOfClass(assignment, sortById())}>Download all feedback</Button>
-            <Button weight="solid" onClick={() => downloadGradebook(assignment, { students: sortById(), rejected })}>
-              <Download size={16} />
-              Download CSV
-            </Button>
-          </div>
-        )}
+        <DownloadMenu {...{ assignment, marks }} isComplete={listUngradedHandIns(selection, grades).length === 0} />
       </div>
-      {unchosenCount > 0 && (
-        <p className="error-text">
-          {formatCountWithSeparators(unchosenCount, 'student has', 'students have')} several files and no score yet.
-          Choose the file that counts below.
-        </p>
-      )}
-      {undecidedCount > 0 && (
-        <p>
-          <b>{formatCountWithSeparators(undecidedCount, 'answer is', 'answers are')} undecided.</b> The scores include
-          no points for the parts that the grader could not interpret.
-        </p>
-      )}
-      {students.length > 0 && <ItemTable {...{ assignment, summary, filter }} onFilter={setFilter} />}
-      <div className={styles.columns}>
-        <div className={styles.aside}>
-          <DuplicateFiles duplicates={duplicates} onOpen={setOpenStudent} />
-          <RejectedFiles rejected={rejected} />
-          <ReplacedFiles replaced={replaced} />
-          <HandInNotes students={students} onOpen={setOpenStudent} />
+      <div className={styles.toolbar}>
+        <SegmentedControl<Tab>
+          label="Results"
+          options={{ decide: `To decide (${countOpenCases(marks)})`, students: 'Students', items: 'Items' }}
+          value={tab}
+          onChange={setChosenTab}
+        />
+      </div>
+      {tab === 'decide' && (
+        <div className={styles.cases}>
+          <OpenCases {...{ assignment, items, marks, onOpen }} />
+          <div className={styles.besideCases}>
+            {fileProblems}
+            <ClassListTable marks={marks} onOpen={onOpen} />
+          </div>
         </div>
-        {students.length > 0 && (
+      )}
+      {tab === 'students' && (
+        <div className={styles.columns}>
+          <div className={styles.aside}>
+            <MissingStudents missing={missing} />
+            {fileProblems}
+          </div>
           <StudentTable
-            assignment={assignment}
+            {...{ assignment, students, onOpen }}
             items={summary.items}
-            students={students}
             filter={applyStudentFilter(summary.items, filter)}
             onClearFilter={() => setFilter(undefined)}
-            onOpen={setOpenStudent}
           />
-        )}
-      </div>
+        </div>
+      )}
+      {tab === 'items' && (
+        <>
+          <p data-summary>
+            {start}
+            {finding && <b>{finding}</b>}.
+          </p>
+          {students.length > 0 && (
+            <ItemTable {...{ assignment, summary, filter }} onFilter={showStudents} onMark={setMarkedItemId} />
+          )}
+        </>
+      )}
+      {marked && (
+        <ModalDialog
+          title={`Answers to item ${marked.number}`}
+          className={`${styles.dialog} ${styles.wideDialog}`}
+          onClose={() => setMarkedItemId(undefined)}
+        >
+          <div className={styles.itemDetails}>
+            <AnswerGroups
+              {...{ assignment, onOpen }}
+              item={marked.item}
+              number={marked.number}
+              groups={marks.answers.filter(({ itemId }) => itemId === markedItemId)}
+            />
+          </div>
+        </ModalDialog>
+      )}
       {openStudent && (
-        <StudentDialog
-          assignment={assignment}
-          items={summary.items}
-          student={openStudent}
-          onClose={() => setOpenStudent(undefined)}
-        />
+        <StudentDialog {...{ assignment, items, marks }} student={openStudent} onClose={() => setOpenKey(undefined)} />
       )}
     </HasFormulasContext>
   )

@@ -1,34 +1,10 @@
-import { type ReactNode, useState } from 'react'
 import type { RejectedFile, ReplacedFile } from '../../../assignments/grades.ts'
+import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import { appendToGroup } from '../../../engine/text/collections.ts'
-import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
-import { Button } from '../../../ui/controls/Button.tsx'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
+import type { RosterStudent } from '../../../loading/readRoster.ts'
 import styles from './GradingPage.module.css'
-import { chooseHandIn } from './gradingStore.ts'
-import type { DuplicateHandIns, GradedHandIn } from './studentResults.ts'
-
-const FIRST_ENTRY_COUNT = 5
-const MORE_ENTRY_COUNT = 100
-
-/** Shows the first entries of a list that may have thousands, and more on request. */
-function LongList<Entry>({ entries, render }: { entries: readonly Entry[]; render(entry: Entry): ReactNode }) {
-  const [shownCount, setShownCount] = useState(FIRST_ENTRY_COUNT)
-  const hiddenCount = entries.length - shownCount
-  return (
-    <>
-      <ul>
-        {entries.slice(0, shownCount).map((entry, i) => (
-          <li key={i}>{render(entry)}</li>
-        ))}
-      </ul>
-      {entries.length > FIRST_ENTRY_COUNT && (
-        <Button onClick={() => setShownCount(hiddenCount > 0 ? shownCount + MORE_ENTRY_COUNT : FIRST_ENTRY_COUNT)}>
-          {hiddenCount > 0 ? `Show more (${formatWithSeparators(hiddenCount)} left)` : 'Show fewer'}
-        </Button>
-      )}
-    </>
-  )
-}
+import { LongList } from './LongList.tsx'
 
 export function RejectedFiles({ rejected }: { rejected: readonly RejectedFile[] }) {
   const filesByReason = new Map<string, string[]>()
@@ -76,50 +52,17 @@ export function ReplacedFiles({ replaced }: { replaced: readonly ReplacedFile[] 
   )
 }
 
-type OpenStudent = (student: GradedHandIn) => void
-
-export function DuplicateFiles({
-  duplicates,
-  onOpen,
-}: {
-  duplicates: readonly DuplicateHandIns[]
-  onOpen: OpenStudent
-}) {
+export function MissingStudents({ missing }: { missing: readonly RosterStudent[] }) {
   return (
-    duplicates.length > 0 && (
-      <section className={styles.problems} aria-label="Students with several files">
-        <h2>{formatCountWithSeparators(duplicates.length, 'student has', 'students have')} several files</h2>
-        <p>Choose the file that counts. The results and the downloads leave out a student without a chosen file.</p>
+    missing.length > 0 && (
+      <section className={styles.problems} aria-label="Students without a hand-in">
+        <h2>{formatCountWithSeparators(missing.length, 'student has', 'students have')} no hand-in that counts</h2>
         <LongList
-          entries={duplicates}
-          render={({ studentId, candidates, chosen, hasCopy }) => (
-            <fieldset>
-              <legend className={styles.code}>{candidates[0]?.id}</legend>
-              {hasCopy && <p>Different submitters handed in the same file.</p>}
-              {candidates.map((candidate) => (
-                <div key={candidate.file} className={styles.candidate}>
-                  <label>
-                    <input
-                      type="radio"
-                      name={`file of ${studentId}`}
-                      checked={candidate === chosen}
-                      onChange={() =>
-                        chooseHandIn(studentId, { chosen: candidate.key, candidates: candidates.map(({ key }) => key) })
-                      }
-                    />
-                    <bdi>{candidate.file}</bdi>
-                  </label>
-                  <button
-                    type="button"
-                    className={styles.link}
-                    title="Show the answers"
-                    onClick={() => onOpen(candidate)}
-                  >
-                    {candidate.score} of {candidate.max}
-                  </button>
-                </div>
-              ))}
-            </fieldset>
+          entries={missing}
+          render={({ name, id }) => (
+            <>
+              <bdi>{name}</bdi> <bdi className={styles.code}>{id}</bdi>
+            </>
           )}
         />
       </section>
@@ -127,7 +70,13 @@ export function DuplicateFiles({
   )
 }
 
-export function HandInNotes({ students, onOpen }: { students: readonly GradedHandIn[]; onOpen: OpenStudent }) {
+export function HandInNotes({
+  students,
+  onOpen,
+}: {
+  students: readonly MarkedStudent[]
+  onOpen(student: MarkedStudent): void
+}) {
   const noted = students.filter(({ notes }) => notes?.length)
   return (
     noted.length > 0 && (

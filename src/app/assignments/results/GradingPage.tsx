@@ -13,6 +13,7 @@ import guide from '../../topic/GuidePage.module.css'
 import { listCurrentAssignments } from '../teacher/currentAssignments.tsx'
 import { useCurrentAssignment } from '../teacher/useCurrentAssignment.ts'
 import { AssignmentInUse } from './AssignmentInUse.tsx'
+import { ClassListInUse } from './ClassListInUse.tsx'
 import { ClassResults } from './ClassResults.tsx'
 import { chooseAssignmentFile, chooseAssignmentOfUrl } from './chooseAssignment.ts'
 import { toChosenFile } from './droppedFiles.ts'
@@ -22,26 +23,28 @@ import { addFiles, gradeWithVersion, queueJob } from './gradeFiles.ts'
 import {
   cancelGradingJob,
   getGradesOfVersion,
-  removeAllFiles,
+  listUngradedHandIns,
   selectAssignment,
+  selectLastAssignment,
+  synchronizeClassWork,
   useGrading,
   useGradingJob,
 } from './gradingStore.ts'
-import { listUngradedHandIns } from './studentResults.ts'
+import { StorageFooter } from './StorageFooter.tsx'
 import { useDroppedFiles } from './useDroppedFiles.ts'
 
 /** Grades a class's hand-ins in the browser. `rest` may name an assignment, such as `/assignment-chord`. */
 export function GradingPage({ rest }: { rest: string }) {
   const state = useGrading()
-  const { assignmentId, note, files } = state
+  const { assignmentId, note, files, classList, decisions, storage } = state
   const current = useCurrentAssignment(assignmentId ?? '')
   const assignment = current?.assignment
   const grades = getGradesOfVersion(state, assignment)
-  const selection = useMemo(() => selectHandIns(files, assignment?.id), [files, assignment])
+  const selection = useMemo(() => selectHandIns(files, assignmentId), [files, assignmentId])
   const ungradedCount = listUngradedHandIns(selection, grades).length
   const isDragging = useDroppedFiles(addFiles)
   useEffect(() => {
-    if (rest === '') return
+    if (rest === '') return void selectLastAssignment()
     chooseAssignmentOfUrl(rest.slice(1))
     // Otherwise the Back button would return to this assignment after the teacher has chosen another.
     navigateToPath('/grade', { addsHistoryEntry: false })
@@ -49,6 +52,10 @@ export function GradingPage({ rest }: { rest: string }) {
   useEffect(() => {
     if (assignment && files.length > 0) gradeWithVersion(assignment)
   }, [assignment, files])
+  useEffect(() => {
+    // In the single file, the password of the assignment also opens its results.
+    if (assignment) void synchronizeClassWork()
+  }, [assignment])
   const hasFiles = files.length > 0
   const hasResults = hasFiles && (grades.size > 0 || ungradedCount === 0)
   return (
@@ -59,27 +66,31 @@ export function GradingPage({ rest }: { rest: string }) {
           <AssignmentChooser />
           <FileButton label="Add files" />
           <FileButton label="Add a folder" isFolder />
-          {hasFiles && <Button onClick={removeAllFiles}>Remove all files</Button>}
         </div>
         {assignment && <AssignmentInUse assignment={assignment} note={note} />}
+        <ClassListInUse />
         {current && <GradingProgress assignment={assignment} ungradedCount={ungradedCount} />}
         {hasResults && assignment ? (
-          <ClassResults {...{ assignment, selection, grades }} />
+          <ClassResults key={assignment.id} {...{ assignment, selection, grades }} />
         ) : (
           <RejectedFiles rejected={selection.rejected} />
         )}
-        {!hasFiles && (
+        {!hasFiles && storage !== 'loading' && (
           <div className={styles.dropArea}>
             <p>Drop the hand-ins here</p>
-            <p>You can drop files, a folder, or the zip file from Moodle or Canvas. No file leaves this browser.</p>
+            <p>
+              You can drop files, a folder, or the zip file from Moodle or Canvas. Add Moodle’s grading worksheet or
+              Canvas’s gradebook export to see who is missing. No file leaves this browser.
+            </p>
             <FileButton label="Choose files" weight="solid" />
           </div>
         )}
+        {(hasFiles || classList || decisions || storage === 'locked' || storage === 'damaged') && <StorageFooter />}
       </div>
       {isDragging && (
         <div className={overlay.target}>
           <div className={overlay.frame}>
-            <p>Drop hand-ins, a folder or a zip file</p>
+            <p>Drop hand-ins, a class list or your decisions</p>
           </div>
         </div>
       )}
@@ -100,7 +111,7 @@ function AssignmentChooser() {
         label="Assignment"
         options={selected ? options : { '': 'Find it from the hand-ins', ...options }}
         value={selected?.id ?? ''}
-        onChange={(id) => selectAssignment(id)}
+        onChange={(id) => id && void selectAssignment(id)}
       />
       <Button
         weight="quiet"

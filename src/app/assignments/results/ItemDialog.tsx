@@ -3,6 +3,7 @@ import type { AssignmentItem } from '../../../assignments/items.ts'
 import type { TaskAnswer } from '../../../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { ItemKind } from '../../../engine/lecture/lectureKeyStep.ts'
+import { toAnswerChoice } from '../../../engine/lecture/questionEntry.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
@@ -48,14 +49,16 @@ function describeItem({ assignment, item }: ItemProps): { title: string; content
 }
 
 function Question({ assignment, item }: ItemProps<'question'>) {
+  const { entry } = item.keyStep
+  const choices = entry ? [toAnswerChoice(entry)] : item.keyStep.choices
   return (
     <>
       <LectureScreenPreview lecture={assignment} screen={item.screen} />
       <ul>
-        {item.keyStep.choices.map(({ text, correct, explanation }, i) => (
+        {choices.map(({ text, correct, explanation }, i) => (
           <li key={i}>
             <b>
-              {correct ? 'Correct: ' : 'Wrong: '}
+              {!entry && (correct ? 'Correct: ' : 'Wrong: ')}
               <TextWithFormulas text={text} />
             </b>{' '}
             <span className="muted-text">

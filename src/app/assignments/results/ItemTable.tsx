@@ -16,6 +16,7 @@ interface ItemTableProps {
   summary: ClassSummary
   filter: StudentFilter | undefined
   onFilter(filter: StudentFilter | undefined): void
+  onMark(itemId: string): void
 }
 
 /** Shows how the class did on each item, and which wrong answer is worth teaching again. */
@@ -55,6 +56,7 @@ function ItemRow({
   summary,
   filter,
   onFilter,
+  onMark,
   onOpen,
 }: ItemTableProps & { row: ItemSummary; onOpen(): void }) {
   const { item, number, correctCount, unansweredCount, undecided, otherNumbersCount, mostCommonWrong: wrong } = row
@@ -118,6 +120,11 @@ function ItemRow({
         )}
       </td>
       <td className={styles.links}>
+        {unansweredCount < studentCount && (
+          <button type="button" className={styles.link} onClick={() => onMark(item.id)}>
+            Mark answers
+          </button>
+        )}
         {openLabel && solution && (
           <button type="button" className={styles.link} onClick={onOpen}>
             {openLabel}

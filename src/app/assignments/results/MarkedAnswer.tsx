@@ -23,7 +23,7 @@ export function MarkedAnswer({ grade, hasAnswer = true, isBrief = false }: Marke
   const isCorrect = verdict === 'Correct'
   return (
     <span
-      className={isBrief ? styles.briefAnswer : undefined}
+      className={isBrief ? styles.briefAnswer : styles.fullAnswer}
       data-correct={grade?.undecided ? 'undecided' : isCorrect}
       title={isBrief ? grade?.reason : undefined}
     >

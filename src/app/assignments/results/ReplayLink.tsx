@@ -1,9 +1,9 @@
 import { useCallback } from 'react'
 import type { AssignmentItem } from '../../../assignments/items.ts'
+import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import styles from './GradingPage.module.css'
 import { findReplayPath } from './itemLinks.ts'
-import type { GradedHandIn } from './studentResults.ts'
 import { useAsyncValue } from './useAsyncValue.ts'
 
 /** A link into the app that leaves the results open. `context` tells screen readers which row it belongs to. */
@@ -26,7 +26,7 @@ interface ReplayLinkProps {
   assignment: LectureDocument
   item: AssignmentItem
   number: number
-  student: GradedHandIn
+  student: MarkedStudent
   isExample?: boolean
   /** Opens the run without its goals, so that the teacher can edit the student's functions. */
   opensCode?: boolean

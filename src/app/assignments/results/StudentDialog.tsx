@@ -1,31 +1,42 @@
+import type { AssignmentItem } from '../../../assignments/items.ts'
+import type { ClassMarks } from '../../../assignments/markClass.ts'
+import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import { findById } from '../../../engine/text/collections.ts'
+import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
+import { PlainHeadline } from '../../../ui/formula/PlainHeadline.tsx'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
+import { AdjustmentFields } from './AdjustmentFields.tsx'
+import { AnswerDecisionFields } from './AnswerDecisionFields.tsx'
 import { AnswerLinks } from './AnswerLinks.tsx'
-import type { ItemSummary } from './classSummary.ts'
+import { listStatusLabels } from './classStatus.ts'
 import { downloadFeedback } from './downloads.ts'
 import styles from './GradingPage.module.css'
 import { MarkedAnswer } from './MarkedAnswer.tsx'
-import type { GradedHandIn } from './studentResults.ts'
-import { UndecidedBadge } from './UndecidedBadge.tsx'
+import { Score, StatusLabels } from './StudentStatus.tsx'
 
 interface StudentDialogProps {
   assignment: LectureDocument
-  items: readonly ItemSummary[]
-  student: GradedHandIn
+  items: readonly AssignmentItem[]
+  marks: ClassMarks
+  student: MarkedStudent
   onClose(): void
 }
 
-/** One hand-in: each answer, the reason for its score, and its replay. */
-export function StudentDialog({ assignment, items, student, onClose }: StudentDialogProps) {
+/** One hand-in: each answer, the reason for its score, its replay, and the fields that change the score. */
+export function StudentDialog({ assignment, items, marks, student, onClose }: StudentDialogProps) {
+  const isCounted = marks.students.includes(student)
+  const title = `Answers of ${student.name ? `${student.name} (${student.id})` : student.id}`
   return (
-    <ModalDialog title={`Answers of ${student.id}`} className={styles.dialog} onClose={onClose}>
+    <ModalDialog title={title} className={`${styles.dialog} ${styles.wideDialog}`} onClose={onClose}>
       <div className={styles.handIn}>
         <div className={styles.toolbar}>
           <p>
-            Score: <b>{student.score}</b> of {student.max} <UndecidedBadge student={student} />
+            <span role="status">
+              Score: <Score student={student} />
+            </span>{' '}
+            <StatusLabels labels={listStatusLabels(student)} />
             <small>
               <bdi>{student.file}</bdi>
             </small>
@@ -37,27 +48,56 @@ export function StudentDialog({ assignment, items, student, onClose }: StudentDi
           </p>
           <Button onClick={() => downloadFeedback(assignment, student)}>Download feedback</Button>
         </div>
+        {isCounted ? (
+          <AdjustmentFields student={student} />
+        ) : (
+          <p>This hand-in does not count, so you cannot mark it.</p>
+        )}
         {student.notes?.map((note, i) => (
           <p key={i}>{note}</p>
         ))}
         <ol>
-          {items.map(({ item, number }) => {
-            const grade = findById(student.items, item.id)
-            const { title } = item.stop
+          {items.map((item, i) => {
+            const [number, grade] = [i + 1, student.items[i]]
+            const group = isCounted
+              ? marks.answers.find(({ itemId, key }) => itemId === item.id && key === student.answerKeys[i])
+              : undefined
+            const otherCount = (group?.students.length ?? 1) - 1
+            const answer = (
+              <>
+                <MarkedAnswer grade={group?.needsTeacher && grade ? { ...grade, answer: group.text } : grade} />
+                <p className="muted-text">
+                  {grade?.automatic &&
+                    !grade.automatic.undecided &&
+                    `The grader gave ${grade.automatic.score} of ${grade.max}. `}
+                  <TextWithFormulas text={(grade?.automatic ?? grade)?.reason} />
+                </p>
+                <AnswerLinks {...{ assignment, item, number, student }} />
+                {otherCount > 0 && (
+                  <small>
+                    Your points and comment also apply to {formatCountWithSeparators(otherCount, 'other student')} with
+                    this answer.
+                  </small>
+                )}
+              </>
+            )
             return (
               <li key={item.id} data-item={item.id}>
                 <div className={styles.toolbar}>
                   <h3>
-                    {number}. {title}
+                    {number}.{' '}
+                    {item.kind === 'question' ? <PlainHeadline claim={item.keyStep.claim} /> : item.stop.title}
                   </h3>
                   {grade?.undecided && <span className={styles.undecided}>Undecided</span>}
                   {grade?.score} of {item.points}
                 </div>
-                <MarkedAnswer grade={grade} />
-                <p className="muted-text">
-                  <TextWithFormulas text={grade?.reason} />
-                </p>
-                <AnswerLinks {...{ assignment, item, number, student }} />
+                {group ? (
+                  <AnswerDecisionFields key={group.key} group={group} label={`Answer to item ${number}`}>
+                    {answer}
+                  </AnswerDecisionFields>
+                ) : (
+                  answer
+                )}
               </li>
             )
           })}

@@ -1,16 +1,17 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
+import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { Table } from '../../../ui/table/Table.tsx'
+import { listStatusLabels } from './classStatus.ts'
 import type { applyStudentFilter, ItemSummary } from './classSummary.ts'
 import styles from './GradingPage.module.css'
 import { MarkedAnswer } from './MarkedAnswer.tsx'
 import { ReplayLink } from './ReplayLink.tsx'
+import { Score, StatusLabels } from './StudentStatus.tsx'
 import { listStudents, type StudentOrder } from './studentList.ts'
-import type { GradedHandIn } from './studentResults.ts'
-import { UndecidedBadge } from './UndecidedBadge.tsx'
 
 const STUDENTS_PER_PAGE = 25
 /** With more items, a cell has space only for ✓ or ✕. */
@@ -21,10 +22,10 @@ const COLUMN_WIDTHS_px = { idAndScore: 200, question: 110, problem: 110, task: 1
 interface StudentTableProps {
   assignment: LectureDocument
   items: readonly ItemSummary[]
-  students: readonly GradedHandIn[]
+  students: readonly MarkedStudent[]
   filter: ReturnType<typeof applyStudentFilter>
   onClearFilter(): void
-  onOpen(student: GradedHandIn): void
+  onOpen(student: MarkedStudent): void
 }
 
 export function StudentTable({ assignment, items, students, filter, onClearFilter, onOpen }: StudentTableProps) {
@@ -33,11 +34,12 @@ export function StudentTable({ assignment, items, students, filter, onClearFilte
   const [order, setOrder] = useState<StudentOrder>({ by: 'id', isDescending: false })
   const selected = filter?.students ?? students
   const listed = useMemo(() => listStudents(selected, query, order), [selected, query, order])
-  // Any change of the list returns to its first page.
-  const [position, setPosition] = useState({ listed, page: 0 })
-  const page = position.listed === listed ? position.page : 0
+  // Another search, order or filter returns to the first page, but a changed score does not.
+  const view = JSON.stringify([query, order, filter?.description])
+  const [position, setPosition] = useState({ view, page: 0 })
   const pageCount = Math.ceil(listed.length / STUDENTS_PER_PAGE)
-  const turnPage = (by: number) => setPosition({ listed, page: (page + by + pageCount) % pageCount })
+  const page = position.view === view && position.page < pageCount ? position.page : 0
+  const turnPage = (by: number) => setPosition({ view, page: (page + by + pageCount) % pageCount })
   const hasAnswers = items.length <= MAX_ITEMS_WITH_ANSWERS
   const width_px = items.reduce<number>(
     (sum, { item }) => sum + COLUMN_WIDTHS_px[hasAnswers ? item.kind : 'mark'],
@@ -74,8 +76,8 @@ export function StudentTable({ assignment, items, students, filter, onClearFilte
         {filter && <Button onClick={clearFilter}>Show all students</Button>}
         <input
           type="search"
-          aria-label="Find a student ID"
-          placeholder="Find a student ID"
+          aria-label="Find a student"
+          placeholder="Find a student"
           value={query}
           onChange={({ target }) => setQuery(target.value)}
         />
@@ -99,9 +101,10 @@ export function StudentTable({ assignment, items, students, filter, onClearFilte
                 <button type="button" className={styles.studentId} onClick={() => onOpen(student)}>
                   {student.id}
                 </button>
+                {student.name && <bdi className={styles.name}>{student.name}</bdi>}
               </th>
               <td>
-                <b>{student.score}</b> of {student.max} <UndecidedBadge student={student} />
+                <Score student={student} /> <StatusLabels labels={listStatusLabels(student)} />
               </td>
               {items.map(({ item, number }) => (
                 <td key={item.id} className="wide-screen-only">
@@ -114,7 +117,7 @@ export function StudentTable({ assignment, items, students, filter, onClearFilte
         </Table>
       </div>
       <div className={styles.toolbar}>
-        <small>Choose an ID to see that student’s answers, the reasons and the replays.</small>
+        <small>Choose an ID to see that student’s answers and replays, or to change a score.</small>
         {pageCount > 1 && (
           <>
             <Button onClick={() => turnPage(-1)}>Previous</Button>

@@ -15,7 +15,7 @@ import { selectAssignment, useGrading } from './gradingStore.ts'
 
 /** Selects the assignment that the URL names. */
 export function chooseAssignmentOfUrl(id: string): void {
-  if (findById(listCurrentAssignments(), id)) selectAssignment(id)
+  if (findById(listCurrentAssignments(), id)) void selectAssignment(id)
   else showErrorNotice('This browser has no such assignment', ['Choose one from the list.'], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
@@ -35,7 +35,7 @@ export async function chooseAssignmentFile(file: File): Promise<void> {
   const text = decodeText(new Uint8Array(await file.arrayBuffer()))
   const read = text === undefined ? [`The file ${NOT_UTF8_TEXT}.`] : await readAssignment(text)
   if (!('id' in read)) showErrorNotice(`Could not open ${file.name}`, read, NOTICE_UNTIL_PAGE_CHANGES)
-  else if (await adoptAssignment(read)) selectAssignment(read.id)
+  else if (await adoptAssignment(read)) await selectAssignment(read.id)
 }
 
 interface AssignmentFile {
@@ -43,24 +43,28 @@ interface AssignmentFile {
   readonly lecture: LectureDocument
 }
 
-/** Chooses the assignment that most hand-ins name, unless some hand-in names the chosen one. */
-export async function chooseAssignmentOfFiles(added: readonly ReceivedFile[]): Promise<void> {
+/** Chooses the assignment that most of the added hand-ins name. Resolves to the files that belong to its results. */
+export async function chooseAssignmentOfFiles(added: readonly ReceivedFile[]): Promise<ReceivedFile[]> {
   const found: AssignmentFile[] = []
   for (const received of added) {
     const lecture = 'reason' in received && received.lectureText && (await readAssignment(received.lectureText))
     if (lecture && 'id' in lecture) found.push({ received, lecture })
   }
-  const { files, assignmentId } = useGrading.getState()
+  const { assignmentId } = useGrading.getState()
   const counts = new Map<string, number>()
-  for (const handIns of selectHandIns(files).handInsByStudent.values())
+  for (const handIns of selectHandIns(added).handInsByStudent.values())
     for (const { handIn } of handIns) addToCount(counts, handIn.assignment)
-  const [mostNamed] = [...counts].sort(([, a], [, b]) => b - a)[0] ?? []
-  if (assignmentId === undefined || (mostNamed !== undefined && !counts.has(assignmentId))) {
-    const known = findById(listCurrentAssignments(), mostNamed)
-    if (known) selectAssignment(known.id, 'This assignment was chosen because the hand-ins name it.')
-    else await adoptOnlyFile(found.filter(({ lecture }) => lecture.id === (mostNamed ?? lecture.id)))
-  }
-  await compareWithCurrentVersion(found)
+  const [mostNamed] =
+    [...counts].sort(
+      ([a, countOfA], [b, countOfB]) => countOfB - countOfA || Number(b === assignmentId) - Number(a === assignmentId),
+    )[0] ?? []
+  if (mostNamed !== undefined && mostNamed !== assignmentId)
+    await selectAssignment(mostNamed, 'This assignment was chosen because the hand-ins name it.')
+  const isInUse = (id: string) => id === (mostNamed ?? assignmentId) && findById(listCurrentAssignments(), id)
+  await adoptOnlyFile(found.filter(({ lecture: { id } }) => id === (mostNamed ?? id) && !isInUse(id)))
+  const same = await compareWithCurrentVersion(found)
+  // If a student has handed in the teacher's file, the teacher must see that.
+  return added.filter((file) => file.submitter || !same.has(file))
 }
 
 /** A student could hand in an assignment with other answers, so a file from a zip file or a submitter is never used. */
@@ -69,24 +73,23 @@ async function adoptOnlyFile(found: readonly AssignmentFile[]): Promise<void> {
   const current = only && !other && (await adoptAssignment(only.lecture))
   if (!current) return
   const note = `This assignment was read from the file ${only.received.file}.`
-  selectAssignment(current.id, isSameVersion(only.lecture, current) ? note : undefined)
+  await selectAssignment(current.id, isSameVersion(only.lecture, current) ? note : undefined)
 }
 
 /** The current version has passed through the editor's draft, which may add fields to a file. */
 const isSameVersion = (file: LectureDocument, current: LectureDocument): boolean =>
   haveSameContent(file, current) || haveSameContent(draftToLecture(createLectureDraft(file)), current)
 
-/** Removes the files that hold the current version, which are no failed hand-ins, and reports any other version. */
-async function compareWithCurrentVersion(found: readonly AssignmentFile[]): Promise<void> {
+/** Returns the files that hold the current version, which are no failed hand-ins, and reports any other version. */
+async function compareWithCurrentVersion(found: readonly AssignmentFile[]): Promise<ReadonlySet<ReceivedFile>> {
   const versions = found.filter(({ lecture }) => lecture.id === useGrading.getState().assignmentId)
   const current = versions[0] && (await readCurrentAssignment(versions[0].lecture.id))
-  if (current === undefined) return
+  if (current === undefined) return new Set()
   const same = new Set(versions.flatMap(({ received, lecture }) => (isSameVersion(lecture, current) ? received : [])))
   const other = versions.find(({ received }) => !same.has(received))?.received.file
   if (other !== undefined) {
     const advice = 'The scores do not use it. If it is your file, choose “Open an assignment file…”.'
     showErrorNotice(`${other} is another version of this assignment`, [advice], NOTICE_UNTIL_PAGE_CHANGES)
   }
-  // If a student has handed in the teacher's file, the teacher must see that.
-  useGrading.setState(({ files }) => ({ files: files.filter((file) => file.submitter || !same.has(file)) }))
+  return same
 }

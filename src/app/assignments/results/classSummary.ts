@@ -1,17 +1,17 @@
 import type { ItemGrade } from '../../../assignments/grades.ts'
 import { type AssignmentItem, getSeedOfProblem, hasPersonalNumbers } from '../../../assignments/items.ts'
+import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import { appendToGroup, findById } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
-import type { GradedHandIn } from './studentResults.ts'
 
 /** The students who gave the same wrong answer or made the same known mistake. */
 interface WrongAnswerGroup {
   /** Absent if the students' answers differ, as they do with personal numbers. */
   readonly answer: string | undefined
   readonly mistake: string | undefined
-  readonly students: readonly GradedHandIn[]
+  readonly students: readonly MarkedStudent[]
   /** Whether another wrong answer is equally common. */
   readonly isTied: boolean
 }
@@ -24,7 +24,7 @@ export interface ItemSummary {
   readonly correctCount: number
   readonly unansweredCount: number
   /** The students whose answer the grader could not interpret. */
-  readonly undecided: readonly GradedHandIn[]
+  readonly undecided: readonly MarkedStudent[]
   /** The number of students whose problem had other numbers than it has now. */
   readonly otherNumbersCount: number
   readonly mostCommonWrong: WrongAnswerGroup | undefined
@@ -48,7 +48,7 @@ export interface ClassSummary {
 export const hasFullPoints = ({ score, max, correct }: ItemGrade): boolean =>
   max === 0 ? correct === true : score >= max
 
-export function summarizeClass(items: readonly AssignmentItem[], students: readonly GradedHandIn[]): ClassSummary {
+export function summarizeClass(items: readonly AssignmentItem[], students: readonly MarkedStudent[]): ClassSummary {
   const summaries = items.map((item, index) => summarizeItem(item, index + 1, students))
   const [lowest, next] = summaries.toSorted((a, b) => a.correctCount - b.correctCount)
   const hasHardest =
@@ -63,17 +63,17 @@ export function summarizeClass(items: readonly AssignmentItem[], students: reado
 }
 
 /** Whether a student answered a problem before it got the numbers that now apply to everyone. */
-function hadOtherNumbers(item: AssignmentItem, { handIn }: GradedHandIn): boolean {
+function hadOtherNumbers(item: AssignmentItem, { handIn }: MarkedStudent): boolean {
   if (item.kind !== 'problem' || hasPersonalNumbers(item)) return false
   const { seed } = fieldsOf(getOwnPropertyValue(handIn.answers, item.id))
   return seed !== undefined && seed !== getSeedOfProblem(handIn.assignment, item, handIn.student)
 }
 
-function summarizeItem(item: AssignmentItem, number: number, students: readonly GradedHandIn[]): ItemSummary {
+function summarizeItem(item: AssignmentItem, number: number, students: readonly MarkedStudent[]): ItemSummary {
   // With different numbers, two equal answers are a coincidence.
-  const isComparable = (student: GradedHandIn) => !hasPersonalNumbers(item) && !hadOtherNumbers(item, student)
-  const groups = new Map<string, { student: GradedHandIn; grade: ItemGrade }[]>()
-  const undecided: GradedHandIn[] = []
+  const isComparable = (student: MarkedStudent) => !hasPersonalNumbers(item) && !hadOtherNumbers(item, student)
+  const groups = new Map<string, { student: MarkedStudent; grade: ItemGrade }[]>()
+  const undecided: MarkedStudent[] = []
   let [correctCount, unansweredCount] = [0, 0]
   for (const student of students) {
     const grade = findById(student.items, item.id)
@@ -100,7 +100,7 @@ function summarizeItem(item: AssignmentItem, number: number, students: readonly 
 export function applyStudentFilter(
   items: readonly ItemSummary[],
   filter: StudentFilter | undefined,
-): { students: readonly GradedHandIn[]; description: string } | undefined {
+): { students: readonly MarkedStudent[]; description: string } | undefined {
   const row = items.find(({ item }) => item.id === filter?.itemId)
   const [students, answer] =
     filter?.kind === 'undecided'

@@ -1,14 +1,17 @@
-import { strToU8, zipSync } from 'fflate'
+import { serializeDecisions } from '../../../assignments/decisions.ts'
 import { formatFeedback } from '../../../assignments/feedback.ts'
+import { createFeedbackZip } from '../../../assignments/feedbackZip.ts'
 import { formatGradebookCsv } from '../../../assignments/gradebookCsv.ts'
-import type { ClassGrades, StudentGrade } from '../../../assignments/grades.ts'
+import type { StudentGrade } from '../../../assignments/grades.ts'
+import type { ClassMarks } from '../../../assignments/markClass.ts'
+import type { PlatformGradebook } from '../../../assignments/platformGradebook.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import type { Decisions } from '../../../loading/readDecisions.ts'
 import { showInfoNotice, showLoadErrorNotice } from '../../../store/notices.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { announceDraftChange } from '../../lecture/editor/draftList.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
 import { readCurrentAssignment } from '../teacher/currentAssignments.tsx'
-import { claimUniqueName } from './fileNames.ts'
 
 /** The ID is untrusted, so only its letters and digits remain. The prefix avoids names that Windows reserves. */
 const formatFeedbackFileName = ({ id }: StudentGrade) => formatFileName(`feedback ${id}`, 'txt')
@@ -25,31 +28,24 @@ function downloadIfCurrent(assignment: LectureDocument, ...file: Parameters<type
   )
 }
 
-export function downloadGradebook(assignment: LectureDocument, grades: ClassGrades): void {
-  downloadIfCurrent(
-    assignment,
-    formatFileName(`grades ${assignment.title}`, 'csv'),
-    'text/csv',
-    formatGradebookCsv(assignment, grades),
-  )
+export function downloadPlatformGradebook(assignment: LectureDocument, { platform, text }: PlatformGradebook): void {
+  downloadIfCurrent(assignment, formatFileName(`${platform ?? 'scores'} ${assignment.title}`, 'csv'), 'text/csv', text)
+}
+
+export function downloadScoresByItem(assignment: LectureDocument, marks: ClassMarks): void {
+  const name = formatFileName(`grades ${assignment.title}`, 'csv')
+  downloadIfCurrent(assignment, name, 'text/csv', formatGradebookCsv(assignment, marks))
 }
 
 export function downloadFeedback(assignment: LectureDocument, student: StudentGrade): void {
   downloadIfCurrent(assignment, formatFeedbackFileName(student), 'text/plain', formatFeedback(assignment, student))
 }
 
-export function downloadFeedbackOfClass(assignment: LectureDocument, students: readonly StudentGrade[]): void {
-  const names = new Set<string>()
-  const files = students.map((student) => [
-    claimUniqueName(formatFeedbackFileName(student), names),
-    strToU8(formatFeedback(assignment, student)),
-  ])
-  // Compressing thousands of texts would block the page.
-  const zip = zipSync(Object.fromEntries(files), { level: 0 })
-  downloadIfCurrent(
-    assignment,
-    formatFileName(`feedback ${assignment.title}`, 'zip'),
-    'application/zip',
-    zip as Uint8Array<ArrayBuffer>,
-  )
+export function downloadFeedbackOfClass(assignment: LectureDocument, { students }: ClassMarks): void {
+  const name = formatFileName(`feedback ${assignment.title}`, 'zip')
+  downloadIfCurrent(assignment, name, 'application/zip', createFeedbackZip(assignment, students))
+}
+
+export function downloadDecisions({ title }: LectureDocument, decisions: Decisions): void {
+  downloadFile(formatFileName(`decisions ${title}`, 'json'), 'application/json', serializeDecisions(decisions))
 }

@@ -10,10 +10,20 @@ import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notic
 import { runWorkerTask, type WebWorkerTask } from '../../../store/worker/runWorkerTask.ts'
 import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
 import { chooseAssignmentOfFiles } from './chooseAssignment.ts'
+import { appendFiles } from './classWork.ts'
 import type { ChosenFile } from './droppedFiles.ts'
-import { cancelGradingJob, getGradesOfVersion, useGrading, useGradingJob } from './gradingStore.ts'
+import {
+  cancelGradingJob,
+  changeClassWork,
+  getGradesOfVersion,
+  listUngradedHandIns,
+  synchronizeClassWork,
+  unlockClassWork,
+  useGrading,
+  useGradingJob,
+} from './gradingStore.ts'
 import type { gradeInWorker } from './gradingWorker.ts'
-import { listUngradedHandIns } from './studentResults.ts'
+import { addTeacherFile, isTeacherFile } from './teacherFiles.tsx'
 import type { unpackInWorker } from './unpackWorker.ts'
 
 /** A Moodle download can be large, because students also upload reports. */
@@ -22,7 +32,6 @@ const MAX_FILE_BYTES = 1e9
 const GRADER_RUNS_SCENARIO: Record<ItemKind, boolean> = { question: false, task: true, problem: false }
 
 let lastJob = Promise.resolve()
-let arrivalCount = 0
 let latestVersion: LectureDocument | undefined
 
 /** Jobs run one after another, and the teacher can cancel the running job. */
@@ -44,14 +53,20 @@ export function addFiles(chosenFiles: readonly ChosenFile[]): void {
   queueJob(async (signal) => {
     useGradingJob.setState({ progress: { label: 'Reading the files…' } })
     const files: (HandInFile | RejectedFile)[] = []
+    const teacherFiles: HandInFile[] = []
     for (const chosenFile of chosenFiles) {
       signal.throwIfAborted()
-      files.push(await readFile(chosenFile))
+      const file = await readFile(chosenFile)
+      if (isTeacherFile(file, chosenFiles.length === 1)) teacherFiles.push(file)
+      else files.push(file)
     }
     const createWorker = () => new Worker(new URL('./unpackWorker.ts', import.meta.url), { type: 'module' })
-    const received = await runInWorker<typeof unpackInWorker>(createWorker, { files, arrival: arrivalCount++ }, signal)
-    useGrading.setState((state) => ({ files: [...state.files, ...received] }))
-    await chooseAssignmentOfFiles(received)
+    const received = await runInWorker<typeof unpackInWorker>(createWorker, files, signal)
+    const added = await chooseAssignmentOfFiles(received)
+    if (added.length > 0) changeClassWork('files', (old) => appendFiles(old, added))
+    for (const file of teacherFiles) await addTeacherFile(file)
+    await synchronizeClassWork()
+    if (useGrading.getState().storage === 'locked') void unlockClassWork()
   })
 }
 
@@ -80,7 +95,7 @@ async function gradeUngradedFiles(assignment: LectureDocument, signal: AbortSign
   const state = useGrading.getState()
   const grades = getGradesOfVersion(state, assignment)
   const files = listUngradedHandIns(selectHandIns(state.files, assignment.id), grades)
-  if (files.length === 0) return
+  if (files.length === 0 || state.assignmentId !== assignment.id) return
   useGradingJob.setState({ version: assignment })
   const label = `Grading ${formatCountWithSeparators(files.length, 'file')}…`
   const showProgress = (done: number) =>

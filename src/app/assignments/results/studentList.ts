@@ -9,7 +9,7 @@ export interface StudentOrder {
 /** Puts "s9" before "s10". */
 const ID_COLLATOR = new Intl.Collator('en', { numeric: true })
 
-/** Returns the students whose ID contains `query`. Students with equal scores stay in the order of their IDs. */
+/** Returns the students whose ID or name contains `query`. Students with equal scores stay in the order of their IDs. */
 export function listStudents<Student extends StudentGrade>(
   students: readonly Student[],
   query: string,
@@ -19,6 +19,6 @@ export function listStudents<Student extends StudentGrade>(
   const compareIds = (a: StudentGrade, b: StudentGrade) => ID_COLLATOR.compare(a.id, b.id)
   const direction = order.isDescending ? -1 : 1
   return students
-    .filter(({ id }) => normalizeStudentId(id).includes(wanted))
+    .filter(({ id, name = '' }) => [id, name].some((text) => normalizeStudentId(text).includes(wanted)))
     .sort((a, b) => direction * (order.by === 'id' ? compareIds(a, b) : a.score - b.score) || compareIds(a, b))
 }

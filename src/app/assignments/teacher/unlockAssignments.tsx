@@ -1,4 +1,5 @@
 import { isStorageBlocked, writeToStorage } from '../../../store/drafts/browserStorage.ts'
+import type { Lock } from '../../../store/drafts/EncryptedStorage.ts'
 import { encryptedStorage, privateStorage } from '../../../store/drafts/privateStorage.ts'
 import { askInDialog } from '../../../ui/dialog/askInDialog.tsx'
 import { announceDraftChange, lectureDraftStore, listLectureDrafts } from '../../lecture/editor/draftList.ts'
@@ -22,14 +23,15 @@ function encryptUnprotectedValues(): void {
   announceDraftChange()
 }
 
-async function askForPassword(draftId: string | undefined): Promise<boolean> {
+async function askForPassword(draftId: string | undefined, lockOfResults: Lock | undefined): Promise<boolean> {
   const storage = encryptedStorage
   // Without a storage, the drafts stay in this page's memory.
   if (storage === undefined || isStorageBlocked()) return true
   const findLock = (id: string) => storage.findMissingLock(lectureDraftStore.keyOf(id))
   const lockOfDraft = draftId === undefined ? undefined : findLock(draftId)
-  if (lockOfDraft === undefined && storage.hasPassword) return true
-  const lock = lockOfDraft ?? listAssignmentDrafts().flatMap(({ id }) => findLock(id) ?? [])[0]
+  const needed = lockOfDraft ?? (lockOfResults && !storage.isOpen(lockOfResults) ? lockOfResults : undefined)
+  if (needed === undefined && storage.hasPassword) return true
+  const lock = needed ?? listAssignmentDrafts().flatMap(({ id }) => findLock(id) ?? [])[0]
   const isUnlocked = await askInDialog<boolean>((answer) => (
     <PasswordDialog
       storage={storage}
@@ -46,14 +48,14 @@ async function askForPassword(draftId: string | undefined): Promise<boolean> {
 let pendingRequest: Promise<boolean> | undefined
 
 /**
- * Makes sure that this page can store assignments, and read the given draft. The single file asks for the password once
- * after each load. Resolves to false if the teacher cancels.
+ * Makes sure that this page can store assignments, and read the given draft or grading results. The single file asks
+ * for the password once after each load. Resolves to false if the teacher cancels.
  */
-export async function unlockAssignments(draftId?: string): Promise<boolean> {
+export async function unlockAssignments(draftId?: string, lockOfResults?: Lock): Promise<boolean> {
   if (!import.meta.env.IS_SINGLE_FILE) return true
   // Several parts of a page may ask at once, and they share one dialog.
   while (pendingRequest) if (!(await pendingRequest)) return false
-  pendingRequest = askForPassword(draftId).finally(() => {
+  pendingRequest = askForPassword(draftId, lockOfResults).finally(() => {
     pendingRequest = undefined
   })
   return pendingRequest

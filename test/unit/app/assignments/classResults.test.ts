@@ -1,11 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { describeClass, formatShare, summarizeClass } from '../../../../src/app/assignments/results/classSummary.ts'
 import { listStudents } from '../../../../src/app/assignments/results/studentList.ts'
-import { collectStudentResults, type GradedHandIn } from '../../../../src/app/assignments/results/studentResults.ts'
 import type { ItemGrade } from '../../../../src/assignments/grades.ts'
 import type { AssignmentItem } from '../../../../src/assignments/items.ts'
-import { receiveFile } from '../../../../src/assignments/receiveFiles.ts'
-import { selectHandIns } from '../../../../src/assignments/selectHandIns.ts'
+import type { MarkedStudent } from '../../../../src/assignments/markStudent.ts'
 import { idsOfItems } from '../../../../src/engine/text/collections.ts'
 import { formatHandIn } from '../../../support/grading.ts'
 
@@ -16,7 +14,7 @@ const TWO_QUESTIONS = [QUESTION, { ...QUESTION, id: 'b' }]
 const CORRECT = { score: 1, answer: 'R = 5' }
 const wrong = (answer: string, mistake?: string) => ({ answer, ...(mistake && { mistake }) })
 
-function createStudent(id: string, ...grades: Partial<ItemGrade>[]): GradedHandIn {
+function createStudent(id: string, ...grades: Partial<ItemGrade>[]): MarkedStudent {
   const items = grades.map((grade, i) => ({ id: 'ab'.charAt(i), score: 0, max: 1, reason: '', ...grade }))
   return {
     id,
@@ -25,6 +23,10 @@ function createStudent(id: string, ...grades: Partial<ItemGrade>[]): GradedHandI
     max: items.length,
     items,
     key: id,
+    keys: [id],
+    answerKeys: [],
+    account: undefined,
+    listed: undefined,
     handIn: JSON.parse(formatHandIn(id, {})),
   }
 }
@@ -89,7 +91,7 @@ describe('the summary of an item', () => {
 })
 
 describe('the headline', () => {
-  const describeStudents = (fileCount: number, ...students: GradedHandIn[]) =>
+  const describeStudents = (fileCount: number, ...students: MarkedStudent[]) =>
     Object.values(describeClass(summarizeClass(TWO_QUESTIONS, students), fileCount)).join('')
   const [both, first, second] = [
     createStudent('x', CORRECT, CORRECT),
@@ -112,20 +114,6 @@ describe('the headline', () => {
     expect(describeStudents(1, first)).toBe('1 file is graded: the score is 1 of 2')
     expect(describeStudents(4)).toBe('No file is graded')
   })
-})
-
-test('neither of two hand-ins with one ID counts until one is chosen, and a third cancels the choice', async () => {
-  const receive = (student: string, a: string) =>
-    receiveFile({ name: a, content: formatHandIn(student, { a }) }, 0, async () => {})
-  const files = (await Promise.all([receive('s1', 'x'), receive('S1', 'y'), receive('s2', 'z')])).flat()
-  const withThird = [...files, ...(await receive(' s1', 'w'))]
-  const grades = new Map(withThird.map(({ fingerprint }) => [fingerprint, []]))
-  const { students, duplicates } = collectStudentResults(selectHandIns(files), grades, new Map())
-  expect(idsOfItems(students)).toEqual(['s2'])
-  const candidates = duplicates[0].candidates.map(({ key }) => key)
-  const choices = new Map([['s1', { chosen: candidates[1], candidates }]])
-  expect(idsOfItems(collectStudentResults(selectHandIns(files), grades, choices).students)).toEqual(['S1', 's2'])
-  expect(idsOfItems(collectStudentResults(selectHandIns(withThird), grades, choices).students)).toEqual(['s2'])
 })
 
 test('students are found by a part of their ID, and sorted by ID or score', () => {
