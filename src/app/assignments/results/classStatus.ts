@@ -7,7 +7,7 @@ export interface StatusLabel {
   readonly needsTeacher?: boolean
 }
 
-export interface ClassListRow {
+interface ClassListRow {
   readonly key: string
   readonly name: string | undefined
   readonly id: string | undefined
@@ -25,7 +25,7 @@ export const countOpenCases = (marks: ClassMarks): number =>
 export const countUndecidedAnswers = ({ items }: MarkedStudent): number =>
   items.filter(({ undecided }) => undecided).length
 
-export const formatSignedPoints = (points: number): string => (points < 0 ? `−${-points}` : `+${points}`)
+const formatSignedPoints = (points: number): string => (points < 0 ? `−${-points}` : `+${points}`)
 
 export function listStatusLabels(student: MarkedStudent): StatusLabel[] {
   const { late, adjustment, typedId } = student
