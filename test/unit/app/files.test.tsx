@@ -34,7 +34,7 @@ describe('drag and drop', () => {
     expect(drag('dragover', [])).toBe(true)
     expect(dropTarget()).toBeVisible()
     expect(dropTarget()?.textContent).toMatchInlineSnapshot(
-      `"Drop a scenario or lecture file, a protocol (.js), a Python job, a history to check, or a text file for word count"`,
+      `"Drop slides (PDF), a scenario or lecture file, a protocol (.js), a Python job, a history to check, or a text file for word count"`,
     )
     drag('dragenter', [])
     drag('dragleave', [])
@@ -83,7 +83,7 @@ describe('opening an unusable file keeps the current run', () => {
       [
         "Could not open big.json",
         "big.json is 70 MB, but the limit is 64 MB.",
-        "Choose a scenario file (such as join.json), a lecture file, a text file, or a history of reads and writes.",
+        "Choose a scenario file (such as join.json), a lecture file, slides as a PDF, a text file, or a history of reads and writes.",
       ]
     `)
     expect(read).not.toHaveBeenCalled()
@@ -131,7 +131,7 @@ describe('opening an unusable file keeps the current run', () => {
       [
         "Could not open folder",
         "The browser could not read the file. It may be a folder, or it may have been moved.",
-        "Choose a scenario file (such as join.json), a lecture file, a text file, or a history of reads and writes.",
+        "Choose a scenario file (such as join.json), a lecture file, slides as a PDF, a text file, or a history of reads and writes.",
       ]
     `)
   })
