@@ -1,6 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { HandIn } from '../engine/lecture/handIn.ts'
+import type { QuestionEntry } from '../engine/lecture/questionEntry.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
 import { getOwnPropertyValue } from '../protocols/collections.ts'
 import { type AssignmentItem, hasPersonalNumbers, normalizeStudentId } from './items.ts'
@@ -28,14 +29,22 @@ export function getHandInKey({ handIn, submitter, fingerprint }: ReceivedHandIn)
   return hashOnce(handIn, `file ${submitterKey}`, () => `${submitterKey} ${fingerprint}`)
 }
 
+/** Removes the differences that do not matter for this kind of typed answer. A choice has no kind. */
+function normalizeAnswerText(answer: string, kind: QuestionEntry['kind'] | undefined): string {
+  const text = answer.normalize().trim().replace(/\s+/g, ' ')
+  if (kind === 'list' || kind === 'set') return text.replace(/ ?, ?/g, ', ')
+  return kind === 'text' ? text.toLowerCase() : text
+}
+
 /** Equal for equal answers to an item. Undefined if the hand-in has no answer. */
 export function getAnswerKey(item: AssignmentItem, handIn: HandIn): string | undefined {
   const answer = getOwnPropertyValue(handIn.answers, item.id) ?? undefined
   if (answer === undefined) return undefined
   // With personal numbers, a copied answer is right for one student and wrong for the other.
   const student = hasPersonalNumbers(item) ? normalizeStudentId(handIn.student) : ''
-  return hashOnce(handIn, `item ${item.id} ${student}`, () =>
-    toCanonicalJson([student, typeof answer === 'string' ? answer.normalize().trim().replace(/\s+/g, ' ') : answer]),
+  const kind = item.kind === 'question' ? item.keyStep.entry?.kind : undefined
+  return hashOnce(handIn, `item ${item.id} ${kind} ${student}`, () =>
+    toCanonicalJson([student, typeof answer === 'string' ? normalizeAnswerText(answer, kind) : answer]),
   )
 }
 

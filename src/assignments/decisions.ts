@@ -16,7 +16,7 @@ export const serializeDecisions = (decisions: Decisions): string => `${JSON.stri
 /** Sets the points, from 0 to the item's points, and the comment for all equal answers. Neither removes the decision. */
 export function decideAnswer(
   decisions: Decisions,
-  { itemId, key, text, max, students }: AnswerGroup,
+  { itemId, key, text, max, grade, students }: AnswerGroup,
   { points, comment }: { readonly points?: number | undefined; readonly comment?: string | undefined },
 ): Decisions {
   const others = decisions.answers.filter(({ item, answer }) => item !== itemId || answer !== key)
@@ -28,6 +28,7 @@ export function decideAnswer(
     students: students.map(({ id }) => id),
     ...(points !== undefined && { points }),
     max,
+    ...(points !== undefined && { automatic: (grade.automatic ?? grade).score }),
     ...(comment && { comment }),
   }
   return { ...decisions, answers: [...others, decision] }

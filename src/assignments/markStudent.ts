@@ -47,14 +47,18 @@ export function summarizeStudent(selected: SelectedHandIn, items: readonly ItemG
   }
 }
 
-/** If the item's points have changed since the decision, the answer keeps its share of them. */
+/**
+ * If the item's points have changed since the decision, the answer keeps its share of them. If a corrected answer key
+ * has since raised the automatic score above the teacher's points, the automatic score counts.
+ */
 export function applyAnswerDecision(grade: ItemGrade, decision: AnswerDecision | undefined): ItemGrade {
   if (decision === undefined) return grade
-  const { points, max, comment } = decision
+  const { points, max, automatic = max, comment } = decision
   const commented = { ...grade, ...(comment && { comment }) }
   // Points for an item that had none say nothing about its share.
   if (points === undefined || (max === 0 && grade.max > 0)) return commented
   const score = max === 0 ? 0 : roundScore((points / max) * grade.max)
+  if (grade.score > Math.max(score, roundScore((automatic / max) * grade.max))) return commented
   const { undecided, mistake, ...kept } = commented
   return {
     ...kept,

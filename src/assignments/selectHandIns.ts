@@ -75,8 +75,9 @@ function applyLaterDownloads(received: readonly ReceivedFile[]): { current: Rece
 }
 
 /**
- * Canvas gives each file its own attachment ID. If one ID starts different file names, they follow a course's naming
- * rule, such as "cs_425_2027_ada.json", and name no submitter.
+ * Canvas gives each file its own attachment ID. If that number occurs in different file names, or if the name holds the
+ * typed ID in its place or before a year, the files follow a course's naming rule, such as "cs_425_2027_ada.json", and
+ * name no submitter.
  */
 function withoutFalseSubmitters(files: readonly ReceivedFile[]): ReceivedFile[] {
   const getCanvasPrefix = ({ submitter }: ReceivedFile) => (submitter?.platform === 'Canvas' ? submitter.prefix : '')
@@ -86,6 +87,15 @@ function withoutFalseSubmitters(files: readonly ReceivedFile[]): ReceivedFile[] 
     const names = group.map(({ file }) => file.split(/[\\/]/).find((part) => part.startsWith(prefix)))
     if (prefix !== '' && new Set(names).size > 1 && new Set(group.map(getStudentOfFile)).size > 1)
       falsePrefixes.add(prefix)
+  }
+  const fromCanvas = handIns.filter(getCanvasPrefix)
+  for (const [attachment, group] of Map.groupBy(fromCanvas, (one) => getCanvasPrefix(one).split('_').at(-2) ?? '')) {
+    const isShared = new Set(group.map(({ submitter }) => submitter?.id)).size > 1
+    for (const one of group) {
+      const typed = getStudentOfFile(one)
+      if (isShared || typed === attachment || (typed === one.submitter?.id && /^20\d\d$/.test(attachment)))
+        falsePrefixes.add(getCanvasPrefix(one))
+    }
   }
   return files.map((one) => (falsePrefixes.has(getCanvasPrefix(one)) ? { ...one, submitter: undefined } : one))
 }

@@ -33,6 +33,8 @@ const answerDecisionSchema = v.pipe(
     points: v.optional(pointsFrom(0)),
     /** The item's points at the time of the decision. */
     max: pointsFrom(0),
+    /** The grader's own score at that time. */
+    automatic: v.optional(pointsFrom(0)),
     comment: v.optional(comment),
   }),
   v.check(({ points = 0, max }) => points <= max, 'the points exceed “max”'),

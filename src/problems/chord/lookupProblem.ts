@@ -62,25 +62,24 @@ function solve(task: LookupPathQuestion, hasOwnValues: boolean): SolvedProblem {
     ? ` A finger that equals the key ${fingerRule === 'beforeKey' ? 'does not count' : 'counts'} as preceding the key.`
     : ''
   // Only own values can give a lookup of 0 hops. They always state this rule, so that it reveals nothing.
-  const startIsOwner = hasOwnValues ? ' A starting node that owns the key does not forward the lookup.' : ''
+  const startIsOwner = hasOwnValues
+    ? ' A starting node that owns the key does not forward the lookup. In that case, enter the starting node as the first hop.'
+    : ''
   const rules = `${forwardingRules} ${describeFingerTableDefinition(task)} The path includes the starting node and ends at the owner.${startIsOwner}${keyIsNode}`
   const pathText = path.join(' → ')
   const hasHops = path.length > 1
-  const firstHopParts: ProblemPart[] = !hasHops
-    ? []
-    : [
-        {
-          label: `First hop from node ${from}`,
-          input: createNumberInput(CHORD_NODE),
-          expected: path[1] as DhtId,
-          explanation: explainLookupHop(task, from, path[1] as DhtId),
-          diagnose: (value) =>
-            typeof value === 'number' ? explainWrongLookupPath(task, path, [from, value]) : undefined,
-          at: hopSteps[0] as string,
-        },
-      ]
   const parts: ProblemPart[] = [
-    ...firstHopParts,
+    // A lookup of 0 hops has this part too, because its absence would give the answer away.
+    {
+      label: `First hop from node ${from}`,
+      input: createNumberInput(CHORD_NODE),
+      expected: path[1] ?? from,
+      explanation: hasHops
+        ? explainLookupHop(task, from, path[1] as DhtId)
+        : `Node ${from} owns key ${key}, so the lookup stays there.`,
+      diagnose: (value) => (typeof value === 'number' ? explainWrongLookupPath(task, path, [from, value]) : undefined),
+      at: hopSteps[0] ?? lastStep,
+    },
     {
       label: `Owner of key ${key}`,
       input: createNumberInput(CHORD_NODE),

@@ -62,7 +62,7 @@ export function ExercisePage(props: ExercisePageProps) {
       narration={
         <NarrationOrLectureHeadline
           sentence={typeof headline === 'string' ? parseKeyStepHeadline(headline, []) : headline}
-          toneOf={toneOf}
+          toneOf={isQuestionOpen ? getPlainNodeChipStyle : toneOf}
         />
       }
       actions={

@@ -250,3 +250,36 @@ describe('files for the platform', () => {
     expect(readRoster(content)).toEqual({ ok: false, error: expect.stringContaining(cause) })
   })
 })
+
+test.each([
+  [['lee_1234567_2027_hw.json', '1234567']],
+  [
+    ['lee_11_4711_hw.json', 's1'],
+    ['kim_12_4711_hw.json', 's2'],
+  ],
+  [
+    ['hw_3_1234567_lee.json', '1234567'],
+    ['hw_3_1234568_kim.json', '1234568'],
+  ],
+])('a course’s naming rule names no Canvas user: %j', async (...named) => {
+  const marks = await mark(named.map(([name, id]) => file(name, id)))
+  expect(marks.students).toHaveLength(named.length)
+  expect(gradebook(marks).platform).toBeUndefined()
+})
+
+test('equal texts are decided once, and a corrected answer key outranks lower points', async () => {
+  const accepting = (...correct: string[]) =>
+    createAssignment({
+      id: 'stop',
+      title: 'Question',
+      text: true,
+      beats: [{ id: 'a', at: '', claim: 'Name a DHT.', check: [], points: 2, entry: { kind: 'text', correct } }],
+    })
+  const files = [file('a.json', 's1', 'pastry'), file('b.json', 's2', 'Pastry')]
+  const decisions = decideAnswer(NONE, (await mark(files, {}, accepting('Chord'))).answers[0], { points: 1 })
+  expect(scores(await mark(files, { decisions }, accepting('Chord')))).toEqual(['s1 1', 's2 1'])
+  const corrected = accepting('Chord', 'Pastry')
+  expect(scores(await mark(files, { decisions }, corrected))).toEqual(['s1 2', 's2 2'])
+  const overruled = decideAnswer(NONE, (await mark(files, {}, corrected)).answers[0], { points: 1 })
+  expect(scores(await mark(files, { decisions: overruled }, corrected))).toEqual(['s1 1', 's2 1'])
+})

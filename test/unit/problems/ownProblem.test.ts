@@ -106,7 +106,7 @@ describe('a problem with own values', { tags: ['slow'] }, () => {
     ['two nodes with one ID', 'chord-lookup', { values: { ...lookup, nodes: 'A = 2, B = 2' } }],
     ['a name with two IDs', 'chord-owner', { values: { ...ring, keys: 'alpha = 1, 3' } }],
     ['an unknown field', 'chord-lookup', { values: { ...lookup, keys: '3' } }],
-    ['a missing part', 'chord-lookup', { values: lookup, parts: [3] }],
+    ['a missing part', 'chord-lookup', { values: lookup, parts: [4] }],
     ['an unknown type', 'chord', { values: lookup }],
   ])('refuses a file with %s', async (_, type, own) => {
     const errors = [{ path: 'sections[0].stops[0].beats[0].own_problem' }]

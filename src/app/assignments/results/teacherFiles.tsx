@@ -31,8 +31,31 @@ const refuse = ({ name }: HandInFile, reason: string): void =>
 export async function addTeacherFile(file: HandInFile): Promise<void> {
   if (holdsDecisions(file)) return addDecisions(file)
   const roster = readRoster(file.content)
-  if (roster.ok) changeClassWork('classList', () => ({ file: file.name, roster: roster.value }))
-  else refuse(file, roster.error)
+  if (!roster.ok) return refuse(file, roster.error)
+  const { classList, files } = useGrading.getState()
+  const replaced = files.length > 0 && classList?.file !== file.name ? classList?.file : undefined
+  if (replaced === undefined || (await confirmClassList(file.name, replaced)))
+    changeClassWork('classList', () => ({ file: file.name, roster: roster.value }))
+}
+
+/** A class list does not name its assignment, and the page may still show last week's results. */
+function confirmClassList(fileName: string, replaced: string): Promise<boolean> {
+  return askInDialog<boolean>((answer) => (
+    <ModalDialog title="Replace the class list?" className={styles.dialog} onClose={() => answer(false)}>
+      <div className={styles.itemDetails}>
+        <p>
+          The hand-ins on this page already have the class list <bdi>{replaced}</bdi>. If <bdi>{fileName}</bdi> belongs
+          to another assignment, add the hand-ins of that assignment first.
+        </p>
+        <div className={styles.toolbar}>
+          <Button onClick={() => answer(false)}>Cancel</Button>
+          <Button weight="solid" onClick={() => answer(true)}>
+            Replace the class list
+          </Button>
+        </div>
+      </div>
+    </ModalDialog>
+  ))
 }
 
 async function addDecisions(file: HandInFile): Promise<void> {

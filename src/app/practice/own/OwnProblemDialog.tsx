@@ -112,6 +112,13 @@ function FormOfType({ definition, typed, choices, isNew, onType, onChoose, onSav
   const solvedTexts = useValueAfterTyping(texts)
   const { problem, ...failure } = useMemo(() => solveTypedProblem(definition, solvedTexts), [definition, solvedTexts])
   const own = problem && createOwnProblem(solvedTexts, problem, choices)
+  // The parts are chosen by their position, which would name other parts after their number has changed.
+  const partCount = useRef(problem?.parts.length)
+  useEffect(() => {
+    if (problem === undefined || problem.parts.length === partCount.current) return
+    partCount.current = problem.parts.length
+    if (choices.parts) onChoose({ ...choices, parts: undefined })
+  }, [problem, choices, onChoose])
 
   function change(name: string, text: string): void {
     const changed = Object.entries(changeExerciseField(definition, texts, name, text))
