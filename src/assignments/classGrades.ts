@@ -6,7 +6,16 @@ import type { IdentityCase } from './identityCases.ts'
 import type { ClassMarks } from './markClass.ts'
 import type { MarkedStudent } from './markStudent.ts'
 
-function toStudentGrade({ handIn, key, keys, answerKeys, account, listed, ...grade }: MarkedStudent): StudentGrade {
+function toStudentGrade(student: MarkedStudent): StudentGrade {
+  const {
+    handIn: _handIn,
+    key: _key,
+    keys: _keys,
+    answerKeys: _answerKeys,
+    account: _account,
+    listed: _listed,
+    ...grade
+  } = student
   return grade
 }
 

@@ -4,7 +4,7 @@ import { getKeyOfTypedId } from './decisionKeys.ts'
 import type { IdentifiedHandIn, RosterIndex } from './identifyHandIns.ts'
 import { formatSubmitter } from './submitter.ts'
 
-export interface CaseOption {
+interface CaseOption {
   readonly label: string
   readonly counted: CaseDecision['counted']
   readonly isChosen: boolean

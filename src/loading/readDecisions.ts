@@ -6,7 +6,7 @@ import { decodeText, NOT_UTF8_TEXT } from './decodeText.ts'
 export const DECISIONS_SCHEMA_VERSION = 'clusterscope-decisions/1'
 export const MAX_DECISIONS_BYTES = 50e6
 export const MAX_COMMENT_LENGTH = 5000
-export const MAX_DECIDED_POINTS = 1e6
+const MAX_DECIDED_POINTS = 1e6
 
 const name = v.pipe(v.string(), v.nonEmpty('expected a text that is not empty'))
 const comment = v.pipe(v.string(), v.maxLength(MAX_COMMENT_LENGTH, `expected at most ${MAX_COMMENT_LENGTH} characters`))

@@ -14,7 +14,7 @@ function startTimingPages(type: string): number[] {
     while (shownPage() === before)
     setTimeout(() => times_ms.push(performance.now() - timeStamp))
   }
-  addEventListener(type, measure, { capture: true, once: type === 'change' })
+  addEventListener(type, (event) => void measure(event), { capture: true, once: type === 'change' })
   return times_ms
 }
 

@@ -301,7 +301,11 @@ test('pictures show the answers, and the whole ring and table of an exercise', a
   const stops = [
     { title: 'Vote', scenario: 'chord-join-50', beats: [{ at: 'start', claim: 'Which successor?', choices }] },
     { title: 'Practice', practice: 'chord-lookup', beats: [{ at: '7', claim: 'Try it' }] },
-    { title: 'Ring', page: 'chord/exercise', beats: [{ at: `m=7&nodes=${nodes}&question=lookup`, claim: 'Ours' }] },
+    {
+      title: 'Ring',
+      page: 'chord/exercise',
+      beats: [{ at: `m=7&nodes=${nodes.join()}&question=lookup`, claim: 'Ours' }],
+    },
   ]
   await openLectureExportDialog(page, { ...LECTURE, sections: [{ title: 'S', stops }] })
   const html = (await downloadExport(page, exporting.htmlFile)).content.toString()

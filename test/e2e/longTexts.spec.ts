@@ -176,7 +176,7 @@ test('the PowerPoint file shows every word of random screens above its footer', 
   const file = await generateLecture(8, 1)
   await openLectureFile(page, file)
   const slides = await exportToFile(page, exporting.slides, testInfo.outputPath('slides.pptx'))
-  const profile = `-env:UserInstallation=${pathToFileURL(testInfo.outputPath('profile'))}`
+  const profile = `-env:UserInstallation=${pathToFileURL(testInfo.outputPath('profile')).href}`
   execFileSync('soffice', [profile, '--headless', '--convert-to', 'pdf', '--outdir', testInfo.outputDir, slides])
   expectEveryWord(file, listWordsOfPdf(testInfo.outputPath('slides.pdf'), 0.92))
 })

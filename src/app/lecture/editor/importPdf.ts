@@ -24,8 +24,8 @@ import { readDeck, readDeckFile } from './readDeck.ts'
 
 const UNDO = { label: 'Undo', run: undoDraftEdit }
 
-/** Reads and stores a PDF, and passes it to `use`. A PDF that cannot be read changes nothing. */
-async function withDeck(chosen: File, otherFiles: readonly string[], use: (deck: Deck) => unknown): Promise<void> {
+/** Reads and stores a PDF, and passes it to `onRead`. A PDF that cannot be read changes nothing. */
+async function withDeck(chosen: File, otherFiles: readonly string[], onRead: (deck: Deck) => unknown): Promise<void> {
   try {
     if (isPresentationFile(chosen))
       throw new Error(
@@ -38,7 +38,7 @@ async function withDeck(chosen: File, otherFiles: readonly string[], use: (deck:
       showErrorNotice('Could not save the PDF in this browser', [
         'The browser’s storage is full or blocked. Choose “Save file” to keep this lecture.',
       ])
-    await use(deck)
+    await onRead(deck)
   } catch (error) {
     showErrorNotice(`Could not open ${chosen.name}`, [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES)
   }

@@ -56,7 +56,7 @@ export async function readDeckFile(chosen: File, otherFiles: readonly string[]):
   const bytes = await readFileBytes(chosen, PDF_LIMITS.bytes)
   const file = namePdf(bytes)
   const others = await Promise.all(
-    otherFiles.map((other) => (other === file ? [] : loadPdfBytes(other).catch(() => []))),
+    otherFiles.filter((other) => other !== file).map((other) => loadPdfBytes(other).catch(() => [])),
   )
   if (others.reduce((sum, { length }) => sum + length, bytes.length) > PDF_LIMITS.bytes)
     throw new Error(`The PDFs of one lecture can have at most ${PDF_LIMITS.bytes / 1e6} MB together.`)
