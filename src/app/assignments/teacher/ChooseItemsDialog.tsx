@@ -92,6 +92,11 @@ export function ChooseItemsDialog({ isNew, onChoose, onClose }: Props) {
         ))}
         <footer>
           <span role="status">{hasFailed ? 'Could not load the items. Check your connection.' : status}</span>
+          {isNew && (
+            <Button onClick={() => onChoose([{ title: 'Questions', stops: [] }], title.trim() || 'Homework')}>
+              Write my own items
+            </Button>
+          )}
           <Button type="submit" weight="solid" disabled={isLoading || chosen.length === 0}>
             {isNew ? 'Create and edit' : 'Add to the assignment'}
           </Button>

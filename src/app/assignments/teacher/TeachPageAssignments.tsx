@@ -22,7 +22,7 @@ export function CreateAndGradeRows() {
       <LinkRow
         Icon={Plus}
         label="Create an assignment"
-        hint="Choose the topics and items."
+        hint="Choose prepared items, or write your own."
         onClick={() => setIsCreating(true)}
       />
       <LinkRow Icon={ClipboardCheck} label="Grade hand-ins" hint="Get a table of scores." path="/grade" />
