@@ -6,19 +6,21 @@ import { listAssignmentItems } from './items.ts'
 import { formatUndecidedItems } from './undecided.ts'
 
 /**
- * Returns a table with one row for each student and one column for each item. If an answer is undecided, a last column
- * names its item, so that the scores stay numbers.
+ * Returns a table with one row for each student and one column for each item. If an answer is undecided, a further column
+ * names its item, so that the scores stay numbers. Another one explains a total that is not the sum of the items.
  */
 export function formatGradebookCsv(assignment: LectureDocument, { students }: Pick<ClassGrades, 'students'>): string {
   const columns = listAssignmentItems(assignment)
   const undecided = students.map(formatUndecidedItems)
   const hasUndecided = undecided.some(Boolean)
-  const rows = students.map(({ id, score, max, items }, row) => [
+  const hasAdjustment = students.some(({ adjustment }) => adjustment)
+  const rows = students.map(({ id, score, max, items, adjustment }, row) => [
     { identifier: id },
     score,
     max,
     ...columns.map((item) => findById(items, item.id)?.score),
     ...(hasUndecided ? [undecided[row]] : []),
+    ...(hasAdjustment ? [adjustment?.points] : []),
   ])
   const header = [
     'Student ID',
@@ -26,6 +28,7 @@ export function formatGradebookCsv(assignment: LectureDocument, { students }: Pi
     'Max',
     ...columns.map(({ stop }, i) => `Item ${i + 1}: ${stop.title}`),
     ...(hasUndecided ? ['Undecided'] : []),
+    ...(hasAdjustment ? ['Adjustment'] : []),
   ]
   return formatSpreadsheetCsv([header, ...rows])
 }

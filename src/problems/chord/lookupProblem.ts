@@ -62,16 +62,14 @@ function solve(task: LookupPathQuestion, hasOwnValues: boolean): SolvedProblem {
     ? ` A finger that equals the key ${fingerRule === 'beforeKey' ? 'does not count' : 'counts'} as preceding the key.`
     : ''
   // Only own values can give a lookup of 0 hops. They always state this rule, so that it reveals nothing.
-  const startIsOwner = hasOwnValues
-    ? ' A starting node that owns the key does not forward the lookup. In that case, enter the starting node as the first hop.'
-    : ''
+  const startIsOwner = hasOwnValues ? ' A starting node that owns the key does not forward the lookup.' : ''
   const rules = `${forwardingRules} ${describeFingerTableDefinition(task)} The path includes the starting node and ends at the owner.${startIsOwner}${keyIsNode}`
   const pathText = path.join(' → ')
   const hasHops = path.length > 1
   const parts: ProblemPart[] = [
     // A lookup of 0 hops has this part too, because its absence would give the answer away.
     {
-      label: `First hop from node ${from}`,
+      label: `First hop from node ${from}${hasOwnValues ? ` (${from} if none)` : ''}`,
       input: createNumberInput(CHORD_NODE),
       expected: path[1] ?? from,
       explanation: hasHops
@@ -106,7 +104,7 @@ function solve(task: LookupPathQuestion, hasOwnValues: boolean): SolvedProblem {
   return {
     headline: `Trace a lookup of key ${key} from [${from}]. IDs have m = ${bits} bits.`,
     rules,
-    hints: [forwardingRules, describeFingerFormula(task)],
+    hints: [`${forwardingRules}${startIsOwner}`, describeFingerFormula(task)],
     prompt: `${describePracticeRing(task)} Find the path of a lookup for key ${key} that starts at node ${from}. ${rules}`,
     givenText: `${describePracticeRing(task)} Node ${from} looks up key ${key}.`,
     given: { bits, nodes, from, key },

@@ -20,7 +20,7 @@ export function ItemList({ label, items, isCompact, onOpen }: ItemListProps) {
           <button type="button" data-item={item.id} data-done={isItemDone(item)} onClick={() => onOpen(item)}>
             <span>
               <b>{formatItemTitle(item)}</b> <small>{formatItemKind(item)}</small>
-              {!isCompact && (
+              {!isCompact && item.keyStep.claim !== item.stop.title && (
                 <span className={styles.headline}>
                   <PlainHeadline claim={item.keyStep.claim} />
                 </span>

@@ -3,8 +3,8 @@ import type { EntriesSummary } from '../../../problems/entries.ts'
 import { ITEM_KIND_LABELS } from '../teacher/itemText.ts'
 import type { StudentItem } from './itemAnswers.ts'
 
-export const formatItemKind = ({ kind, points }: StudentItem): string =>
-  `${ITEM_KIND_LABELS[kind]} · ${formatCount(points, 'point')}`
+export const formatItemKind = ({ kind, points, stop }: StudentItem): string =>
+  `${stop.title === ITEM_KIND_LABELS[kind] ? '' : `${ITEM_KIND_LABELS[kind]} · `}${formatCount(points, 'point')}`
 
 export const formatItemTitle = ({ number, stop }: StudentItem): string => `${number}. ${stop.title}`
 

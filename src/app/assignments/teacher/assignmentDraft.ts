@@ -44,6 +44,8 @@ export function addAssignmentSections(
 
 export function createAssignmentDraft(title: string, sections: readonly LectureSectionWithOptionalIds[]): LectureDraft {
   const id = createRandomLectureId('assignment')
-  const empty = { schema: LECTURE_SCHEMA_VERSION, id, title, formulas: true, assignment: { hints: true } } as const
+  // The general hint of a problem could answer one of the teacher's own questions.
+  const hints = sections.some(({ stops }) => stops.length > 0)
+  const empty = { schema: LECTURE_SCHEMA_VERSION, id, title, formulas: true, assignment: { hints } } as const
   return addAssignmentSections({ ...empty, sections: [] }, sections)
 }
