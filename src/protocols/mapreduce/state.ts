@@ -60,7 +60,7 @@ export interface UserJobFunctions {
   readonly partition?: string
   /** If omitted, the keys have the default sort order. */
   readonly compare?: string
-  /** If true, values get no `AMBIGUOUS_STRING_MARKER`, so the text "3" reaches reduce as a number. */
+  /** If true, text such as "3" or "[1]" gets no `AMBIGUOUS_STRING_MARKER`, so it reaches reduce as a number or a list. */
   readonly parseTextValues?: boolean
 }
 

@@ -68,6 +68,9 @@ await forEachLine(readsPairs ? '\n' : /\r\n|\r|\n/, (line) => {
 const loadComparator = ({ compare }: UserJobFunctions): string =>
   `const comparator = ${compare === undefined ? 'undefined' : "load('compare')"}`
 
+const CONVERTIBLE_TEXT_SOURCE = String.raw`// The strings "true", "false" and "null" keep their mark, so that they stay strings.
+const convertible = (value) => (/^\t(true|false|null)$/.test(value) ? value : unmarked(value))`
+
 export function createStreamingCombinerScript(functions: UserJobFunctions): string {
   const name = functions.combine === undefined ? 'reduce' : 'combine'
   return script(
@@ -76,7 +79,7 @@ export function createStreamingCombinerScript(functions: UserJobFunctions): stri
 ${loadComparator(functions)}
 const pairs = []
 await forEachGroup(comparator, () => {}, ({ prefix, key, values }) => {
-  for (const [outputKey, value] of reduce(key, ${functions.parseTextValues ? 'values.map(unmarked)' : 'values'})) pairs.push([prefix + outputKey, value])
+  for (const [outputKey, value] of reduce(key, ${functions.parseTextValues ? 'values.map(convertible)' : 'values'})) pairs.push([prefix + outputKey, value])
 })
 // The function may emit any key, but Hadoop's merge requires a combiner's output to be sorted.
 for (const [key, value] of pairs.sort((a, b) => compareBytes(a[0], b[0]))) {
@@ -84,7 +87,7 @@ for (const [key, value] of pairs.sort((a, b) => compareBytes(a[0], b[0]))) {
   if (output.length > 65536) await flush()
 }
 await flush()`,
-    ...(functions.parseTextValues ? [COMPARE_VALUES_SOURCE_CODE] : []),
+    ...(functions.parseTextValues ? [CONVERTIBLE_TEXT_SOURCE, COMPARE_VALUES_SOURCE_CODE] : []),
     GROUP_BY_KEY_SOURCE_CODE,
     ...TASK_HELPERS,
   )
@@ -92,7 +95,7 @@ await flush()`,
 
 const PARSE_TEXT_VALUES_SOURCE = String.raw`// The job converts text values: without its mark, "3" is read as a number, and "[1]" as a list.
 function parseTextValues(values) {
-  for (const [i, value] of values.entries()) values[i] = parsePair('\t' + unmarked(value))[1]
+  for (const [i, value] of values.entries()) values[i] = parsePair('\t' + convertible(value))[1]
   return values
 }`
 
@@ -106,7 +109,7 @@ await forEachGroup(comparator, (values) => ${values}.sort(compareValues), ({ key
   for (const [outputKey, value] of reduce(key, values)) output += keyInOutputFile(outputKey) + '\t' + unmarked(value) + '\n'
 })
 await flush()`,
-    ...(functions.parseTextValues ? [PARSE_TEXT_VALUES_SOURCE] : []),
+    ...(functions.parseTextValues ? [CONVERTIBLE_TEXT_SOURCE, PARSE_TEXT_VALUES_SOURCE] : []),
     COMPARE_VALUES_SOURCE_CODE,
     GROUP_BY_KEY_SOURCE_CODE,
     ...TASK_HELPERS,

@@ -14,9 +14,13 @@ type UserPair = readonly [DecodedMapReduceKey, ValueOfPair]
 /** Decodes a value for the sandbox. `AMBIGUOUS_STRING_MARKER` stays in place, because the code in the sandbox removes it. */
 const textOf = (value: ValueOfPair): ValueOfPair => (typeof value === 'number' ? value : decodeUtf8(value))
 
+/** `parseTextValues` converts only numbers, lists and objects, so that a word such as "null" stays a string. */
+const MARKED_JSON_LITERAL = /^\t(true|false|null)$/
+
 function bytesOf(job: UserJobFunctions, value: ValueOfPair): ValueOfPair {
   if (typeof value === 'number') return value
-  return encodeUtf8(job.parseTextValues ? withoutAmbiguousStringMarker(value) : value)
+  const isConverted = job.parseTextValues && !MARKED_JSON_LITERAL.test(value)
+  return encodeUtf8(isConverted ? withoutAmbiguousStringMarker(value) : value)
 }
 
 const encodePairs = (job: UserJobFunctions, pairs: readonly UserPair[]): KeyValuePair[] =>

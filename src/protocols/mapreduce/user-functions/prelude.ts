@@ -17,19 +17,20 @@ const keyOf = (key) => {
   if (/^$|[\\t\\n]/.test(key)) throw new TypeError('a key cannot be empty or contain a tab or a line break')
   return String(key)
 }
-// Values travel as text, as in Hadoop Streaming: lists and objects as JSON.
+// Values travel as text, as in Hadoop Streaming: booleans, null, lists and objects as JSON.
+const looksLikeJson = (text) => /^(?:[[{]|(?:true|false|null)$)/.test(text)
 const valueOf = (value) => {
   if (typeof value === 'number' && Number.isFinite(value)) return value
   const text = typeof value === 'string' ? value : typeof value === 'number' ? undefined : stringify(value)
-  if (text === undefined) throw new TypeError('a value must be a finite number, a string, a list or an object, but it is ' + String(value))
+  if (text === undefined) throw new TypeError('a value must be a finite number, a string, a boolean, null, a list or an object, but it is ' + String(value))
   if (/[\\t\\n]/.test(text)) throw new TypeError('a value cannot contain a tab or a line break')
   // A leading tab marks a string that would otherwise be read back as a number or as JSON.
-  const isAmbiguous = typeof value === 'string' && (/^[[{]/.test(text) || '' + +text === text)
+  const isAmbiguous = typeof value === 'string' && (looksLikeJson(text) || '' + +text === text)
   return isAmbiguous ? '\\t' + text : text
 }
 const read = (value) => {
   if (typeof value === 'string' && value[0] === '\\t') return value.slice(1)
-  if (typeof value !== 'string' || !/^[[{]/.test(value)) return value
+  if (typeof value !== 'string' || !looksLikeJson(value)) return value
   try { return parse(value) } catch { return value }
 }
 `

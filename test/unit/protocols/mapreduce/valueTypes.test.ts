@@ -33,7 +33,8 @@ test('the figure never rounds a string value in an output file', () => {
   expect(new Set(shown.map(([, value]) => value))).toEqual(new Set(['3.14159']))
 })
 
-const values = ['007', '3.10', '7', '-1.5', '1e+21', 'NaN', 'Infinity', '', '[1]', '{}', '[x', '%20', 7, 0.5, [1], {}]
+const strings = ['007', '3.10', '7', '-1.5', '1e+21', 'NaN', 'Infinity', '', '[1]', '{}', '[x', '%20', 'false', 'null']
+const values = [...strings, 7, 0.5, [1], {}, true, false, null]
 
 test.each([false, true])('every value reaches reduce exactly as map emitted it, with combiner %s', (combiner) => {
   const map = `() => ${JSON.stringify(values.map((value, i) => [`k${10 + i}`, value]))}`
@@ -42,7 +43,7 @@ test.each([false, true])('every value reaches reduce exactly as map emitted it, 
   expect(outputPairs(received).map(([, json]) => JSON.parse(json)[0])).toEqual(values)
 
   const returned = run('(key, [value]) => value')
-  const printed = values.map((value) => (typeof value === 'object' ? JSON.stringify(value) : value))
+  const printed = values.map((value) => (['object', 'boolean'].includes(typeof value) ? JSON.stringify(value) : value))
   expect(outputPairs(returned).map(([, value]) => value)).toEqual(printed)
   expect(printed.map((_, i) => returned.grouped[`k${10 + i}`][0])).toEqual(printed)
   expect([violated(received), violated(returned), returned.why]).toEqual([[], [], null])
@@ -59,4 +60,10 @@ test('a string that looks like a number is sorted and counted like any string', 
 test('fractions in several output files add up, whatever the order of addition', () => {
   const functions = { map: '() => [["a", 0.1], ["b", 0.2], ["c", 0.3], ["d", 0.6]]', reduce: '(k, [v]) => v' }
   for (const reducers of [2, 3, 4]) expect(violated(resultOf(job({ job: functions, reducers })))).toEqual([])
+})
+
+test.each([false, true])('booleans and null differ from their names, with parseTextValues %s', (parseTextValues) => {
+  const map = '() => [false, "false", null, "null", true].map((v) => ["k", v])'
+  const result = resultOf(job({ job: { map, reduce: '(k, vs) => vs', parseTextValues } }))
+  expect(outputPairs(result)).toEqual([['k', '["false",false,"null",null,true]']])
 })
