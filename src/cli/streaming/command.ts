@@ -43,6 +43,8 @@ Exit status: 0 success; 1 the job failed; 2 invalid input.
 }
 
 const EXIT_JOB_FAILED = 1
+const NO_MAPPER_WARNING =
+  'The job has no mapper, so Clusterscope used cat. Hadoop’s default mapper would add byte offsets as keys. The command below includes -mapper cat.'
 
 /** Runs the verb `streaming` and returns its exit status. */
 export async function runStreamingCommand(args: readonly string[]): Promise<number> {
@@ -76,6 +78,7 @@ export async function runStreamingCommand(args: readonly string[]): Promise<numb
   const { mapTasks, reduceTasks, counters, userCounters, unshippedFiles, recording } = result
   printWarnings([...result.warnings, ...unshippedFiles.map(describeUnshippedFile)])
   printWarnings(describeFilesThatHadoopRefuses(job, unshippedFiles))
+  if (!flags.has('-mapper')) printWarnings([NO_MAPPER_WARNING])
   const commandParts = formatHadoopCommandParts(job, jar, unshippedFiles)
   console.error(`The output is in the folder ${job.output}. To run the same job on a Hadoop cluster:\n`)
   console.error(`${commandParts.join(' \\\n  ')}\n`)

@@ -65,6 +65,7 @@ describe.skipIf(process.platform === 'win32')('the verb streaming', { tags: ['sl
     const { status, stderr } = streaming(...PATHS, '-D', 'mapreduce.map.memory.mb=2048')
     expect(status).toBe(0)
     expect(stderr).toContain('-D mapreduce.map.memory.mb: ')
+    expect(stderr).toContain('Warning: The job has no mapper')
     expect(stderr).toContain('\n  -D mapreduce.map.memory.mb=2048 \\\n')
   })
 

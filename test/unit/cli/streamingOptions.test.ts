@@ -72,7 +72,7 @@ describe('the options of streaming', () => {
     ['-Dmapreduce.job.reduces=5 -jobconf mapred.reduce.tasks=0', { reducers: 0 }],
     ['-combiner cat -D stream.map.output.field.separator=. -D stream.num.map.output.key.fields=2', { reducers: 1 }],
     ['-cmdenv A=b=c -cmdenv B=', { environment: { A: 'b=c', B: '' } }],
-    ['-D dfs.blocksize=2k -D mapred.task.timeout=0', { splits: { blockBytes: 2048 }, taskTimeout_ms: 0 }],
+    ['-D mapred.task.timeout=0', { taskTimeout_ms: 0 }],
     ['-D stream.map.output.field.separator=§', { mapOutput: { separator: '\xc2\xa7' } }],
     [
       '-partitioner KeyFieldBasedPartitioner -D num.key.fields.for.partition=2 -D map.output.key.field.separator=.',
@@ -80,6 +80,13 @@ describe('the options of streaming', () => {
     ],
   ])('%s', (line, expected) => {
     expect(parse(line)).toMatchObject({ job: expected, warnings: [] })
+  })
+
+  test('the block size applies, with a warning that a cluster differs', () => {
+    expect(parse('-D dfs.blocksize=2k')).toMatchObject({
+      job: { splits: { blockBytes: 2048 } },
+      warnings: [{ path: '-D dfs.blocksize' }],
+    })
   })
 
   test('old and new names give the same job', () => {

@@ -69,6 +69,7 @@ export function parseJobSettings(flags: StreamingFlagValues, diagnostics: Stream
     if (value !== 'true' && value !== 'false')
       diagnostics.errors.push({ path, text: `expected true or false, but found "${value}"` })
   }
+  warnIfGiven(settings, 'blockBytes', 'on a cluster, this property does not change the splits of a stored file')
   const reducers = readInteger(settings, 'reducers', 0, MAX_REDUCE_TASKS) ?? 1
   const keyFieldSeparator = readSeparator(settings, 'keyFieldSeparator')
   return {
