@@ -3,6 +3,7 @@ import { InputError } from '../../library/inputError.ts'
 import type { CapturedJob } from '../../protocols/mapreduce/streaming/recordedScenario.ts'
 import type { StreamingCommand, StreamingJob } from '../../protocols/mapreduce/streaming/streamingJob.ts'
 import { type StreamingResult, StreamingTaskError } from '../../protocols/mapreduce/streaming/streamingResult.ts'
+import { getUserWorkingDirectory } from '../installation.ts'
 import { printWarnings, runWithProgress } from '../streaming/runWithProgress.ts'
 import { JOB_CAPTURE_LIMITS_FOR_SCENARIO } from '../streaming/saveScenario.ts'
 import { createLaunchCommand, PYTHON_ENVIRONMENT } from './describeProgram.ts'
@@ -48,13 +49,18 @@ async function runStep(job: StreamingJob, label: string, options: StepOptions): 
     mapper: launch(job.mapper),
     combiner: launch(job.combiner),
     reducer: launch(job.reducer),
-    environment: PYTHON_ENVIRONMENT,
+    environment: { ...PYTHON_ENVIRONMENT, CLUSTERSCOPE_START_FOLDER: getUserWorkingDirectory() },
     // Unlike Hadoop, mrjob reads the subfolders of an input folder.
     properties: { 'mapreduce.input.fileinputformat.input.dir.recursive': 'true', ...job.properties },
   }
   const record = options.isRecorded ? JOB_CAPTURE_LIMITS_FOR_SCENARIO : undefined
   try {
-    const runOptions = { record, shipsOnlyListedFiles: true, missingFileAdvice: MISSING_FILE_ADVICE }
+    const runOptions = {
+      record,
+      shipsOnlyListedFiles: true,
+      readsHiddenFiles: true,
+      missingFileAdvice: MISSING_FILE_ADVICE,
+    }
     return await runWithProgress(local, { ...runOptions, ...(options.isQuiet && { onProgress: undefined }) })
   } catch (error) {
     if (error instanceof StreamingTaskError) throw new StreamingTaskError(`${label}: ${error.message}`)

@@ -17,7 +17,7 @@ import type {
 import { getUserWorkingDirectory } from '../installation.ts'
 import { withForwardSlashes } from '../platform.ts'
 import { findHeaderWarnings, findInputEncodingWarnings, findScriptWarnings } from './run/fileWarnings.ts'
-import { listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
+import { findHiddenFileWarnings, listStreamingInputFiles, type StreamingInputFile } from './run/inputPaths.ts'
 import type { StreamingJobContext } from './run/jobContext.ts'
 import { formatOutputPartFileName, StreamingOutputFolder } from './run/outputFolder.ts'
 import { SortBuffer } from './run/sortBuffer.ts'
@@ -58,13 +58,14 @@ export async function runStreamingJob(
   const job = rewriteCommandsToUseShippedFiles(given, folder)
   const resources = { ...DEFAULT_RESOURCES, ...options.resources }
   const isRecursive = job.properties['mapreduce.input.fileinputformat.input.dir.recursive'] === 'true'
-  const files = listStreamingInputFiles(job.inputs, folder, isRecursive)
+  const files = listStreamingInputFiles(job.inputs, folder, isRecursive, options.readsHiddenFiles)
   const splitBytes = chooseSplitBytes(job, files)
   const splits = splitInputFiles(files, splitBytes)
   const unshipped = options.shipsOnlyListedFiles ? [] : findNeededButUnshippedFiles(job, folder)
   const shipped = [...job.files, ...unshipped]
   options.onFileWarnings?.([
     ...(await findInputEncodingWarnings(files, folder)),
+    ...findHiddenFileWarnings(files),
     ...findScriptWarnings(job, shipped, folder),
     ...findHeaderWarnings(job, shipped, splits, folder),
   ])

@@ -90,7 +90,30 @@ describe('the verb mrjob', () => {
       'combiner = reducer = add',
     )
     const run = mrjob({ ...job, a: '9\n10\n2\n', b: '2\n10\n' }, ['job.py', 'a', 'b'])
-    expect(run).toMatchObject({ stdout: '10\t2\n9\t1\n2\t2\n', stderr: '' })
+    expect(run).toMatchObject({ stdout: '10\t2\n9\t1\n2\t2\n' })
+    expect(run.stderr).toMatch(/^Warning: .*local runners ignore the comparator.*\n$/)
+  })
+
+  test('reads a file whose name starts with an underscore, and says that a cluster skips it', () => {
+    const files = {
+      ...jobWith(MAPPER, SUM, 'reducer = add'),
+      'in/one': 'oak\n',
+      'in/_two': 'elm elm\n',
+      'in/_SUCCESS': '',
+    }
+    const { stdout, stderr } = mrjob(files, ['job.py', 'in'])
+    expect(stdout).toBe('"elm"\t2\n"oak"\t1\n')
+    expect(stderr).toMatch(/^Warning: The job reads _two. On a cluster.*\n$/)
+  })
+
+  test('runs the top level in the user’s folder, and ships folders to the tasks', () => {
+    const job = jobWith(
+      'DIRS, skipped = ["lists"], open("skip.txt").read().split()',
+      'def mapper(self, _, line): yield line in self.skipped, open("lists/a").read()',
+    )
+    const { stdout, stderr } = mrjob({ ...job, 'skip.txt': 'ash\n', 'lists/a': 'A' }, ['job.py'], 'ash\nelm\n')
+    expect(stdout).toBe('true\t"A"\nfalse\t"A"\n')
+    expect(stderr).toMatch(/^Warning: The program opens skip.txt .*FILES.\n$/)
   })
 
   test('leaves the option --scenario to a job that declares it', () => {
@@ -104,11 +127,16 @@ describe('the verb mrjob', () => {
   })
 
   test.for<[string[], string[], number, RegExp]>([
-    [['def mapper_raw(self, path, uri): pass'], [], 2, /line 4[\s\S]*does not support mapper_raw/],
+    [['def mapper_raw(self, path, uri): pass'], [], 2, /does not support mapper_raw/],
     [['def configure_options(self): pass'], [], 2, /Use configure_args/],
     [['def steps(self): return [MRStep(mapper_cmd="cat")]'], [], 2, /does not support MRStep\(mapper_cmd/],
-    [['from mrjob.step import SparkStep'], [], 2, /does not support mrjob.step.SparkStep/],
-    [['import mrjob.emr'], [], 2, /does not support the module mrjob.emr/],
+    [
+      ['from mrjob.step import SparkStep', 'def steps(self): return [self.SparkStep(None)]'],
+      [],
+      2,
+      /does not support mrjob.step.SparkStep/,
+    ],
+    [['import mrjob.emr', 'mrjob.emr.EMRJobRunner()'], [], 2, /line 6[\s\S]*does not support mrjob.emr.EMRJobRunner/],
     [[MAPPER], ['-r', 'emr'], 2, /does not support -r emr/],
     [[MAPPER], ['--least', '2'], 2, /the option --least.*add_passthru_arg/],
     [[MAPPER], ['missing.txt'], 2, /^missing.txt: no file/],

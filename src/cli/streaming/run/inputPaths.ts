@@ -21,13 +21,19 @@ export function listStreamingInputFiles(
   patterns: readonly string[],
   folder: string,
   isRecursive: boolean,
+  readsHiddenFiles = false,
 ): StreamingInputFile[] {
+  const isRead = (path: string) => readsHiddenFiles || !isHidden(path)
   return patterns.flatMap((pattern) => {
     const refuse = (text: string) => new InputError([{ path: `-input ${pattern}`, text }])
     const listFiles = (path: string, isInFolder: boolean): StreamingInputFile[] => {
       const stats = statSync(path)
       if (stats.isDirectory()) {
-        if (!isInFolder || isRecursive) return listVisible(path).flatMap((child) => listFiles(child, true))
+        if (!isInFolder || isRecursive)
+          return listFolder(path)
+            .map((name) => join(path, name))
+            .filter(isRead)
+            .flatMap((child) => listFiles(child, true))
         throw refuse(`${path} is a folder, and Hadoop does not read subfolders. Name the files with a pattern.`)
       }
       if (!stats.isFile()) throw refuse(`${path} is not a regular file. Save the data in a file first.`)
@@ -37,7 +43,7 @@ export function listStreamingInputFiles(
     }
     try {
       const matches = expandPattern(pattern, folder)
-      const visible = matches.filter((path) => !isHidden(path))
+      const visible = matches.filter(isRead)
       if (matches.length === 0) throw refuse('no file or folder has this name')
       if (visible.length === 0) throw refuse('Hadoop skips files and folders whose names start with "_" or "."')
       return visible.flatMap((path) => listFiles(path, false))
@@ -50,10 +56,12 @@ export function listStreamingInputFiles(
 
 const listFolder = (folder: string): string[] => readdirSync(folder).sort()
 
-function listVisible(folder: string): string[] {
-  return listFolder(folder)
-    .map((name) => join(folder, name))
-    .filter((path) => !isHidden(path))
+/** Warns of the first file that a job with `readsHiddenFiles` reads and Hadoop would skip. */
+export function findHiddenFileWarnings(files: readonly StreamingInputFile[]): string[] {
+  // An empty file such as `_SUCCESS` does not change the result.
+  const hidden = files.find(({ path, size }) => size > 0 && isHidden(path))
+  if (hidden === undefined) return []
+  return [`The job reads ${basename(hidden.path)}. On a cluster, Hadoop skips files whose names start with "_" or ".".`]
 }
 
 /** Returns the existing paths that match a pattern with `*`, `?`, `[a-z]` and `{a,b}`. */

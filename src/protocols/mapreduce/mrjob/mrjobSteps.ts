@@ -27,6 +27,8 @@ const mrjobDescriptionSchema = v.object({
   inputs: v.array(v.string()),
   /** The job's own options that have neither an argument nor a default value. */
   unsetOptions: v.array(v.string()),
+  /** The settings that the job has, but that have no effect here, such as `LIBJARS`. */
+  ignoredSettings: v.array(v.string()),
   isQuiet: v.boolean(),
   /** The remaining fields are set by `--help`, `--scenario` and `--open`, unless the job declares these options itself. */
   help: v.nullable(v.string()),
@@ -65,7 +67,10 @@ export function planMrjobSteps(
   description: MrjobDescription,
   run: MrjobRun,
 ): StreamingDiagnostics & { readonly jobs: StreamingJob[] } {
-  const diagnostics: StreamingDiagnostics = { errors: [], warnings: [] }
+  const diagnostics: StreamingDiagnostics = {
+    errors: [],
+    warnings: description.ignoredSettings.map((path) => ({ path, text: 'Clusterscope ignores this setting' })),
+  }
   const jobs = description.steps.map((_, number) => planStep(description, number, run, diagnostics))
   // A property of the whole job is reported once, not for every step.
   const distinct = (list: StreamingDiagnostics['errors']) => [
@@ -88,6 +93,11 @@ function planStep(
   for (const name of LINE_FORMAT_PROPERTIES)
     if (step.properties.some((property) => property.startsWith(`${name}=`)))
       diagnostics.errors.push({ path: `-D ${name}`, text: 'in an mrjob job, the protocols set the format of a line' })
+  if (settings.comparator !== undefined)
+    diagnostics.warnings.push({
+      path: 'KeyFieldBasedComparator',
+      text: 'the keys are sorted as on a cluster. mrjob’s local runners ignore the comparator, and sort keys as text.',
+    })
 
   // mrjob runs a combiner even in a step without a reducer. Hadoop needs a reduce task for that.
   const hasShuffle = step.reducer || step.combiner

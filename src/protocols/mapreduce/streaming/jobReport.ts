@@ -7,6 +7,8 @@ import type { StreamingTask } from './taskEnvironment.ts'
 const MAX_USER_COUNTERS = 120
 const COUNTER_PREFIX = 'reporter:counter:'
 const STATUS_PREFIX = 'reporter:status:'
+/** Our `mrjob` package reports its warnings in this way. Hadoop has no such line. */
+const WARNING_PREFIX = 'reporter:clusterscope-warning:'
 
 /** Collects a job's counters and warnings. The result does not depend on the order in which tasks finish. */
 export class JobCountersAndWarnings {
@@ -33,8 +35,12 @@ export class JobCountersAndWarnings {
       bytesIncludingHadoopLengthPrefix(bytesIncludingHadoopLengthPrefix(valueLength))
   }
 
-  /** Interprets a line of a task's standard error. Returns false if it is not one of Hadoop's `reporter:` lines. */
+  /** Interprets a line of a task's standard error. Returns false if it is not a known `reporter:` line. */
   readReporterLine(line: string, task: StreamingTask): boolean {
+    if (line.startsWith(WARNING_PREFIX)) {
+      this.warn(line, task.number, line.slice(WARNING_PREFIX.length).trimEnd())
+      return true
+    }
     if (!line.startsWith(COUNTER_PREFIX)) return line.startsWith(STATUS_PREFIX)
     if (!this.#addToUserCounter(line.slice(COUNTER_PREFIX.length))) {
       const text = `Hadoop ignores the line "${line}". Write ${COUNTER_PREFIX}GROUP,NAME,AMOUNT with an integer amount.`

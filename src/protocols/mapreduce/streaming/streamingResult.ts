@@ -12,6 +12,8 @@ export interface StreamingRunOptions {
   readonly folder?: string
   /** By default, the tasks also get the local files that their commands name. */
   readonly shipsOnlyListedFiles?: boolean
+  /** By default, input files whose names start with `_` or `.` are skipped, as in Hadoop. */
+  readonly readsHiddenFiles?: boolean
   /** Replaces the advice to use `-file`, which follows a task's error about a missing file. */
   readonly missingFileAdvice?: string
   /** These settings change the speed and the memory use, but never the output. */

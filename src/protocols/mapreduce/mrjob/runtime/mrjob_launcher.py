@@ -1,34 +1,42 @@
 """Runs one task of an mrjob program, or describes the program: mrjob_launcher.py FILE ARGUMENT...
 
-`python FILE ARGUMENT...` does the same. The launcher adds two things: text from print() cannot get into the task's
-output, and the program need not call run().
+`python FILE ARGUMENT...` does the same. The launcher adds three things: text from print() cannot get into the task's
+output, the program need not call run(), and it starts with the arguments and the folder that it has at the user's prompt.
 """
 
 from __future__ import annotations
 
 import os
+import re
 import sys
 import types
+from itertools import takewhile
 
 RUNTIME_FOLDER = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, RUNTIME_FOLDER)
 
-from mrjob import tasks
+from mrjob import process
 from mrjob.errors import JobError
 from mrjob.job import MRJob
+
+TASK_FLAG = re.compile(r"--(describe-job|step-num=\d+|mapper|combiner|reducer)")
 
 
 def launch(path: str, arguments: list[str]) -> None:
     # Our package stays first, so that an installed mrjob is never imported.
     sys.path.insert(1, os.path.dirname(path))
-    sys.argv = [path, *arguments]
-    tasks.process = tasks.Process(sys.stdout.buffer)
+    task_flags = list(takewhile(TASK_FLAG.fullmatch, arguments))
+    sys.argv = [path, *arguments[len(task_flags) :]]
+    process.current = process.Process(sys.stdout.buffer, task_flags)
+    # Only the command line sets this variable. The page puts the user's files into the task's folder.
+    if "CLUSTERSCOPE_START_FOLDER" in os.environ:
+        process.current.enter_start_folder(os.environ["CLUSTERSCOPE_START_FOLDER"])
     sys.stdout = sys.stderr
     program = sys.modules["__main__"] = types.ModuleType("__main__")
     program.__file__ = path
     with open(path, "rb") as source:
         exec(compile(source.read(), path, "exec"), program.__dict__)
-    if not tasks.process.has_run_job:
+    if not process.current.has_run_job:
         find_job_class(program).run()
 
 

@@ -5,8 +5,11 @@ from __future__ import annotations
 import argparse
 import os
 
-from mrjob.errors import JobError, unsupported
+from mrjob import process
+from mrjob.errors import JobError, refuse_missing_names, unsupported
 from mrjob.step import ROLES
+
+__getattr__ = refuse_missing_names(__name__)
 
 
 class JobArgumentParser(argparse.ArgumentParser):
@@ -19,6 +22,7 @@ class JobArgumentParser(argparse.ArgumentParser):
         add("-h", "--help", dest="_help", action="store_true", help="show this text")
         add("-r", "--runner", default="inline", help="inline or local, which work alike")
         add("-q", "--quiet", action="store_true", help="print no counters and no progress")
+        add("-v", "--verbose", dest="_verbose", action="store_true", help="has no effect")
         add("--no-conf", dest="_no_conf", action="store_true", help="mrjob.conf is never read")
         add("--num-cores", dest="_cores", type=int, default=1, metavar="1", help="only 1 is supported")
         add("-D", "--jobconf", dest="_jobconf", action="append", default=[], metavar="NAME=VALUE", help="a Hadoop property")
@@ -40,7 +44,7 @@ class JobArgumentParser(argparse.ArgumentParser):
         if "--help" in arguments:
             for action in self._actions:
                 action.required = False
-        options, others = self.parse_known_args(arguments)
+        options, others = self.parse_known_args([*process.current.task_flags, *arguments])
         for word in others:
             if word.startswith("-") and word != "-":
                 advice = "If it is an option of your job, declare it with add_passthru_arg in configure_args."

@@ -28,3 +28,6 @@ class MRStep:
 
     def has(self, role: str) -> bool:
         return any(name.startswith(role) for name in self.functions)
+
+    def has_shuffle(self) -> bool:
+        return self.has("combiner") or self.has("reducer")

@@ -8,36 +8,22 @@ from itertools import groupby
 from operator import itemgetter
 
 from mrjob.compat import jobconf_from_env
+from mrjob.definition import JobDefinition
+from mrjob.description import has_mapper, list_properties
 from mrjob.errors import JobError
-from mrjob.protocol import _ValueProtocol
+from mrjob.process import warn
+from mrjob.protocol import _TextPairProtocol
+from mrjob.shared_variables import SharedVariableCheck
 from mrjob.step import MRStep
 
 TYPE_CHECKING = False
 if TYPE_CHECKING:
     from typing import BinaryIO
 
-    from mrjob.job import MRJob
-
 MAX_QUOTE_LENGTH = 200
 
 
-class Process:
-    """The state of one run of the program. In the page, all tasks share an interpreter, so the launcher replaces it."""
-
-    def __init__(self, output: BinaryIO | None = None) -> None:
-        self.output = output
-        self.has_run_job = False
-
-
-process = Process()
-
-
-def has_mapper(steps: list[MRStep], number: int) -> bool:
-    """The first step always has a mapper, which decodes the input."""
-    return number == 0 or steps[number].has("mapper") or steps[number].has("combiner")
-
-
-def choose_protocols(job: MRJob, steps: list[MRStep], number: int, role: str) -> tuple[object, object]:
+def choose_protocols(job: JobDefinition, steps: list[MRStep], number: int, role: str) -> tuple[object, object]:
     """Returns the protocols with which a task reads and writes."""
     final = job.output_protocol() if number == len(steps) - 1 else job.internal_protocol()
     shuffled = job.internal_protocol() if steps[number].has("reducer") else final
@@ -46,22 +32,48 @@ def choose_protocols(job: MRJob, steps: list[MRStep], number: int, role: str) ->
     return shuffled, final if role == "reducer" else shuffled
 
 
-def run_task(job: MRJob, steps: list[MRStep], number: int, role: str, output: BinaryIO) -> None:
+def shuffle_adds_tab(job: JobDefinition, step: MRStep) -> bool:
+    """The shuffle puts a tab after every key, unless the whole line is the key. See `planStep` in mrjobSteps.ts."""
+    properties = dict(text.partition("=")[::2] for text in list_properties(job, step))
+    is_value_in_key = job.sort_values() or int(properties.get("stream.num.map.output.key.fields", 1)) > 1
+    return step.has_shuffle() and not is_value_in_key
+
+
+def find_next_shuffle(steps: list[MRStep], number: int, role: str) -> MRStep | None:
+    """Returns the step whose shuffle receives the task's output lines unchanged."""
+    if role != "reducer" and steps[number].has_shuffle():
+        return steps[number]
+    return steps[number + 1] if number + 1 < len(steps) and not has_mapper(steps, number + 1) else None
+
+
+def has_blank_value(line: bytes) -> bool:
+    """After the shuffle, "key" would look like "key<tab>". So a line with a blank value travels with one more tab."""
+    return line.endswith(b"\t") and not line.partition(b"\t")[2].strip(b"\t")
+
+
+def run_task(job: JobDefinition, steps: list[MRStep], number: int, role: str, output: BinaryIO) -> None:
     reader, writer = choose_protocols(job, steps, number, role)
     functions = steps[number].functions
     sorts_values = job.sort_values()
     combined: list[bytes] = []
-    write = combined.append if role == "combiner" else output.write
+    write_line = combined.append if role == "combiner" else output.write
+    next_shuffle = find_next_shuffle(steps, number, role)
+    marks_blank_values = next_shuffle is not None and shuffle_adds_tab(job, next_shuffle)
+
+    def write(line: bytes) -> None:
+        write_line(line + (b"\t\n" if marks_blank_values and has_blank_value(line) else b"\n"))
 
     def call(function: Callable | None, *arguments: object) -> None:
         if function is not None:
             write_pairs(function, function(*arguments), writer, write)
 
     lines = (line.rstrip(b"\r\n") for line in sys.stdin.buffer)
-    if role != "mapper" and isinstance(reader, _ValueProtocol) and not sorts_values:
-        # The shuffle adds a tab to a line that has none.
-        lines = (line[:-1] if line.find(b"\t") == len(line) - 1 else line for line in lines)
+    if role != "mapper" and shuffle_adds_tab(job, steps[number]):
+        lines = (line[:-1] if has_blank_value(line) else line for line in lines)
     pairs = (read_pair(reader, line) for line in lines)
+    if role == "reducer" and isinstance(reader, _TextPairProtocol):
+        pairs = warn_of_missing_values(pairs)
+    shared_variables = SharedVariableCheck(job, steps, number, role)
     call(functions.get(f"{role}_init"))
     if role == "mapper" or role not in functions:
         function = functions.get(role, pass_on)
@@ -71,11 +83,25 @@ def run_task(job: MRJob, steps: list[MRStep], number: int, role: str, output: Bi
         for key, group in groupby(pairs, itemgetter(0)):
             call(functions[role], key, (value for _, value in group))
     call(functions.get(f"{role}_final"))
+    shared_variables.warn_of_changes()
     # mrjob sorts the combiner's output again before the reducer reads it. Hadoop's shuffle only merges it.
     # Sorting by bytes would destroy the order of the job's own comparator.
     if jobconf_from_env("mapreduce.job.output.key.comparator.class") is None:
         combined.sort(key=lambda line: line[:-1] if sorts_values else line.partition(b"\t")[0])
     output.writelines(combined)
+
+
+def warn_of_missing_values(pairs: Iterator[tuple[object, object]]) -> Iterator[tuple[object, object]]:
+    for key, value in pairs:
+        if value is None:
+            warn(
+                "A line without a tab reaches the reducer with the value None, as with mrjob’s local runners. "
+                "On a cluster, Hadoop adds a tab, so the value is an empty string."
+            )
+            yield key, value
+            yield from pairs
+        else:
+            yield key, value
 
 
 def pass_on(key: object, value: object) -> Iterator[tuple[object, object]]:
@@ -105,7 +131,7 @@ def write_pairs(function: Callable, pairs: Iterable | None, protocol: object, wr
             line = protocol.write(key, value)
         except (TypeError, ValueError) as error:
             fail(function, pairs, f"gave {quote(pair)}, which {type(protocol).__name__} cannot write: {error}.")
-        write(line + b"\n")
+        write(line)
 
 
 def fail(function: Callable, pairs: Iterable, problem: str) -> None:
