@@ -9,7 +9,7 @@ export const scenarios = {
   rename: button('Rename'),
   emptyRing: byText('The ring is empty'),
   dropHint: byText(
-    'Drop a scenario or lecture file, a protocol (.js), a Python job, a history to check, or a text file for word count',
+    'Drop slides (PDF), a scenario or lecture file, a protocol (.js), a Python job, a history to check, or a text file for word count',
   ),
   exportItem: menuItem(/^Save scenario as a file/),
   dismissNotice: button(/^Dismiss/),
