@@ -13,6 +13,8 @@ import sys
 import types
 from collections.abc import Callable, Iterable
 
+from program_variables import Variable, find_variables, format_variable, take_fingerprint
+
 PICKLE_PREFIX = "pickle:"
 
 
@@ -109,6 +111,22 @@ def without_records(data: object) -> object:
     return os.devnull if isinstance(data, str) else io.StringIO()
 
 
+def find_shared_variables(library: object, functions: list[object]) -> set[Variable]:
+    """`functions` starts with the mapper and the reducer. Both use the library's object, which carries the pairs."""
+    shared = find_variables(functions[:1]) & find_variables(functions[1:2])
+    return {(owner, name) for owner, name in shared if vars(owner)[name] is not library}
+
+
+def warn_of_changes(fingerprints: dict[Variable, object]) -> None:
+    for variable, before in fingerprints.items():
+        if take_fingerprint(variable) != before:
+            print(
+                f"reporter:clusterscope-warning:The mapper changes the variable {format_variable(variable)}, but tasks "
+                "do not share variables, so the reducer does not see the change. To pass a value on, emit it.",
+                file=sys.stderr,
+            )
+
+
 def create_task_class(base: type, is_map: bool, output: io.TextIOBase) -> type:
     class Task(base):
         has_executed = False
@@ -125,7 +143,10 @@ def create_task_class(base: type, is_map: bool, output: io.TextIOBase) -> type:
                 raise JobError("The page runs one job, but the program calls execute() a second time.")
             Task.has_executed = True
             if is_map:
+                shared = find_shared_variables(self, [*arguments, options.get("mapper"), options.get("reducer")])
+                fingerprints = {variable: take_fingerprint(variable) for variable in shared}
                 super().execute(records_of_split(data), *arguments, **options)
+                warn_of_changes(fingerprints)
                 sys.exit()
             for line in sys.stdin:
                 self.emit_intermediate(*map(decode, line.rstrip("\n").split("\t")))

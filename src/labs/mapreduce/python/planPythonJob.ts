@@ -7,6 +7,7 @@ import {
   parseMrjobDescription,
   planMrjobSteps,
 } from '../../../protocols/mapreduce/mrjob/mrjobSteps.ts'
+import programVariablesSource from '../../../protocols/mapreduce/mrjob/runtime/program_variables.py?raw'
 import { filesOfPythonJob, type PythonJob, type PythonProgram } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { formatHadoopOption, formatHadoopOptions } from '../../../protocols/mapreduce/streaming/hadoopOptions.ts'
 import { parsePythonJob, splitShellWords } from '../../../protocols/mapreduce/streaming/parsePythonJob.ts'
@@ -49,7 +50,10 @@ export async function planPythonJob(
 ): Promise<PythonJobPlan> {
   if (!('kind' in source)) return planScripts(source, input)
   if (source.kind === 'MapReduce.py') {
-    await session.writeFiles({ [LIBRARY_TASK_PATH]: libraryTaskSource })
+    await session.writeFiles({
+      [LIBRARY_TASK_PATH]: libraryTaskSource,
+      '/clusterscope/program_variables.py': programVariablesSource,
+    })
     return planLibraryProgram(source, input)
   }
   const files = Object.entries(MRJOB_SOURCES).map(([path, text]) => [path.replace(/^.*\/runtime/, MRJOB_FOLDER), text])

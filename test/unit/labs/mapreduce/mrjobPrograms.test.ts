@@ -90,6 +90,12 @@ describe('the warning about a variable that tasks do not share', () => {
       /variable total,/,
     ],
     [
+      'an object whose unknown attributes raise a KeyError',
+      'class Settings(dict): __getattr__ = dict.__getitem__\nsettings = Settings(size=2)',
+      ['def mapper(self, _, line): yield line, settings.size'],
+      /^$/,
+    ],
+    [
       'a table that every task loads',
       'names = {}',
       [

@@ -152,7 +152,7 @@ describe('homework that is dropped on the page', { tags: ['slow'] }, () => {
           .replace('len(pets)', 'len(seen)'),
       },
       ['["p", 0]', '["q", 0]'],
-      /different lines when it runs as one process/,
+      /different lines when it runs as one process.*\nThe mapper changes the variable seen,/,
     ],
   ])('%s', async ([, texts, expected, note, settings]) => {
     const { lines, notes } = await run(texts, settings)

@@ -94,6 +94,17 @@ describe('pipe.sh prints the output of the run', () => {
     })
   })
 
+  test('booleans, null and their names, with a combiner and parseTextValues', { tags: ['slow'] }, () => {
+    const functions = {
+      map: '() => [false, "false", null, "null"].map((v) => ["k", v])',
+      combine: '(k, vs) => { for (const v of vs) emit(k, v) }',
+      reduce: '(k, vs) => vs',
+      parseTextValues: true,
+    }
+    const scenario = job({ input: { text: 'a' }, job: functions, combiner: true })
+    expect(expectSameOutput(scenario)).toBe('k\t["false",false,"null",null]\n')
+  })
+
   test('a combiner that changes the result', { tags: ['slow'] }, () => {
     expect(expectSameOutput(publicJob('average'))).toContain(`berlin\t${17 / 3}\n`)
   })
