@@ -161,7 +161,17 @@ describe.skipIf(process.platform === 'win32')('the verb streaming', { tags: ['sl
       'sum.awk': `{ k = $1 "\\t" $2 } k != key && NR > 1 { print key "\\t" n; n = 0 } { key = k; n += $3 } END { if (NR) print key "\\t" n }`,
     }
     const sum = 'awk -f sum.awk'
-    const options = ['-Dstream.num.map.output.key.fields=2', '-files', 'sum.awk', '-combiner', sum, '-reducer', sum]
+    const options = [
+      '-Dstream.num.map.output.key.fields=2',
+      '-files',
+      'sum.awk',
+      '-mapper',
+      'cat',
+      '-combiner',
+      sum,
+      '-reducer',
+      sum,
+    ]
     const wrong = streaming(createJobFolder(files), ...options)
     expect(wrong.output['part-00000']).toBe('x\tfig\t1\nx\tpear\t2\nx\tfig\t1\n')
     expect(wrong.warnings).toEqual([expect.stringContaining('stream.num.reduce.output.key.fields')])
