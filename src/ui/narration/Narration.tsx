@@ -8,6 +8,7 @@ import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'
 import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
 import { getPlainNodeChipStyle, NodeChip, type NodeChipStyleGetter } from './NodeChip.tsx'
+import { truncateLongWords } from './truncateLongWords.ts'
 import { TimelineLaneProviderContext, useNodeChipStyle } from './useNodeChipStyle.ts'
 import { useSentenceBreaks } from './useSentenceBreaks.ts'
 
@@ -157,20 +158,6 @@ const MAX_LINE_LENGTH = 36
 
 /** A longer highlight may wrap, because it might not fit in a window that is 320 px wide. */
 const MAX_UNBROKEN_LENGTH = 28
-
-/**
- * A word such as "(multiprogramming)", "producer-consumer" or "find_successor(112)", with any punctuation around it.
- */
-const ORDINARY_WORD = /^\p{P}*\p{L}\p{Ll}{0,23}(([-’'/]\p{L}{1,15}){0,3}|(_\p{Ll}{1,15})?\(\d{0,10}\))\p{P}*$/u
-
-/** A sentence in these scripts looks like one long word, but a line can break inside it. */
-const SCRIPT_WITHOUT_SPACES = /[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}\p{Script=Thai}]/u
-
-/** Truncates long words such as URLs, which do not fit in a sentence. The screen reader text keeps them in full. */
-const truncateLongWords = (text: string) =>
-  text.replaceAll(/(\S{15})\S{2,}?(?=[.,;:]?(?:\s|$))/gu, (word, start: string) =>
-    ORDINARY_WORD.test(word) || SCRIPT_WITHOUT_SPACES.test(word) ? word : `${start}…`,
-  )
 
 /** The ends of an interval stay on one line, as in "44 and 58" or "(44, 58]". */
 const FINAL_PAIR_OF_NUMBERS = /(\d+ and \d+|[([]\d+, \d+[)\]])$/
