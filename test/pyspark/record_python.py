@@ -1,11 +1,12 @@
 """Runs the programs of python-programs.md in real PySpark, and writes the results to python-recorded.json.
 
 Run it like record.py. It runs only the programs that have changed, in one JVM. Spark's event log gives the jobs, stages
-and tasks. It also records the public names of RDD and SparkContext.
+and tasks. It also records the public names of the package and its main classes.
 """
 
 import contextlib
 import hashlib
+import inspect
 import io
 import json
 import os
@@ -14,14 +15,24 @@ import sys
 import tempfile
 from pathlib import Path
 
-from pyspark import RDD, SparkContext, __version__
+import pyspark
+from pyspark import RDD, SparkContext, SparkFiles, TaskContext, __version__
 
 FOLDER = Path(__file__).resolve().parent
 RECORDED = FOLDER / 'python-recorded.json'
 PAGE = (FOLDER / 'python-programs.md').read_text()
 INPUTS = re.findall(r'^```text title="(.*?)"\n(.*?)^```$', PAGE, re.M | re.S)
 PROGRAMS = re.findall(r'^## (.*?)\n\n```python(?: args="(.*?)")?\n(.*?)^```$', PAGE, re.M | re.S)
-NAMES = {kind.__name__: [name for name in dir(kind) if name[0] != '_'] for kind in (RDD, SparkContext)}
+NAMES = {
+    kind.__name__: [name for name in dir(kind) if name[0] != '_' or name == '__version__']
+    for kind in (pyspark, RDD, SparkContext, SparkFiles, TaskContext)
+}
+PARAMETERS = {
+    f'{kind.__name__}.{name}': [parameter for parameter in inspect.signature(method).parameters if parameter != 'self']
+    for kind in (RDD, SparkContext, SparkFiles, TaskContext)
+    for name, method in inspect.getmembers(kind, inspect.isroutine)
+    if name[0] != '_' or (kind, name) == (SparkContext, '__init__')
+}
 
 
 def configure_spark(events):
@@ -89,5 +100,5 @@ with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
         fingerprint = fingerprint_of(source, arguments, *(text for _, text in INPUTS))
         if programs[title].get('fingerprint') != fingerprint:
             programs[title] = {'fingerprint': fingerprint, **record(arguments, source, events)}
-        recorded = {'version': __version__, 'names': NAMES, 'programs': programs}
+        recorded = {'version': __version__, 'names': NAMES, 'parameters': PARAMETERS, 'programs': programs}
         RECORDED.write_text(json.dumps(recorded, ensure_ascii=False) + '\n')

@@ -45,6 +45,22 @@ export const returnsRecords = ({ operation, count }: RddAction): boolean =>
 
 const toText = (record: SparkRecord): string => (typeof record === 'string' ? record : JSON.stringify(record))
 
+/** The property names of an object are strings, so two keys such as `1` and `'1'` would overwrite each other. */
+function toObjectOfCounts(action: RddAction, records: SparkRecords): SparkRecord {
+  const pairs = asSparkPairs(action, records)
+  const keysByName = new Map<string, SparkRecord>()
+  for (const [key] of pairs) {
+    const other = keysByName.get(toText(key))
+    if (other !== undefined)
+      throw new UserCodeError(
+        `${action.operation} returns an object, which cannot keep the keys ${quoteSparkRecord(other)} and ${quoteSparkRecord(key)} apart. Convert the keys to one type, or count them with reduceByKey.`,
+        action,
+      )
+    keysByName.set(toText(key), key)
+  }
+  return Object.fromEntries(pairs.map(([key, count]) => [toText(key), count]))
+}
+
 /** Returns the result of one task. `partitions` is the number of partitions of the action's RDD. */
 export function applyRddActionToPartition(
   action: RddAction,
@@ -92,8 +108,7 @@ export function mergeTaskResultsOfRddAction(
   if (returnsNothing) return null
   if (sortPreparation) return chooseRangeBounds(action, asSparkPairs(action, records), sortPartitions)
   if (operation === 'count') return sumOverItems(records, Number)
-  if (operation.startsWith('countBy'))
-    return Object.fromEntries(asSparkPairs(action, records).map(([key, count]) => [toText(key), count]))
+  if (operation.startsWith('countBy')) return toObjectOfCounts(action, records)
   // The remaining actions treat the results of their tasks like the records of one more partition.
   const merged = applyRddActionToPartition(action, records, run, 1)
   if (returnsRecords(action)) return merged

@@ -1,7 +1,7 @@
 /** Defines `sc` and the RDDs. A transformation only records its call: lineage.ts derives everything else. */
 export const SPARK_DRIVER_SCRIPT = `
 // A combiner merges the values of one key within a partition. The function of the same RDD then merges these results.
-const [calls, functions, combiners, outputPaths] = [[], [], [], []]
+const [calls, functions, combiners, outputPaths, storageLevels] = [[], [], [], [], []]
 // The methods that the program has read but not called yet, as in "const n = rdd.count".
 const uncalled = []
 let results, action, actionFunction
@@ -112,15 +112,19 @@ class RDD {
   leftOuterJoin(other, partitions) { return transform('leftOuterJoin', [this, other], { partitions }) }
   rightOuterJoin(other, partitions) { return transform('rightOuterJoin', [this, other], { partitions }) }
   fullOuterJoin(other, partitions) { return transform('fullOuterJoin', [this, other], { partitions }) }
-  cache() {
+  #store(level) {
     begin('cache')
+    if (calls[this.#id].isCached && storageLevels[this.#id] !== level)
+      refuse('Spark cannot change the storage level of an RDD that has one', 'Call unpersist() first.')
+    storageLevels[this.#id] = level
     calls[this.#id].isCached = true
     return this
   }
+  cache() { return this.#store('MEMORY_ONLY') }
   persist(level) {
     if (arguments.length > 0 && !STORAGE_LEVELS.includes(level))
       refuse('persist does not support this storage level', 'Write persist(), or use one of these fields of StorageLevel: ' + STORAGE_LEVELS.join(', ') + '.')
-    return this.cache()
+    return this.#store(level ?? 'MEMORY_ONLY')
   }
   unpersist() {
     begin('unpersist')

@@ -31,6 +31,17 @@ describe('the everyday operations', { tags: ['slow'] }, () => {
     expect(sizes.map((size) => Math.round(size / 100))).toEqual([3, 3, 3])
   })
 
+  test.for(["[[1, 'a'], ['1', 'b']]).countByKey()", "[[1], '[1]']).countByValue()", "[null, 'null']).countByValue()"])(
+    'sc.parallelize(%s refuses to merge keys of different types',
+    (call) => expect(() => run(`sc.parallelize(${call}`)).toThrow(/cannot keep the keys .* apart/),
+  )
+
+  test('the storage level of an RDD changes only after unpersist', () => {
+    const persistAfter = (calls: string) => run(`${NUMBERS}numbers.${calls}.persist(StorageLevel.DISK_ONLY).count()`)
+    expect(() => persistAfter('cache()')).toThrow(/cannot change the storage level/)
+    expect(persistAfter('cache().persist().unpersist()').results).toEqual([3])
+  })
+
   test('saveAsTextFile writes one file for each partition', () => {
     expect(run("sc.parallelize(['a', ['b', 1], 2], 2).saveAsTextFile('out/')").saved_files).toEqual([
       { name: 'out/part-00000', text: 'a\n' },

@@ -28,21 +28,54 @@ describe('the methods of the Python RDD', { tags: ['slow'] }, () => {
   test.for([
     ['RDD', 'sc.range(1)'],
     ['SparkContext', 'sc'],
+    ['SparkFiles', 'pyspark.SparkFiles()'],
+    ['TaskContext', 'pyspark.TaskContext()'],
   ] as const)(
     'each public name of PySpark’s %s exists, or is refused by name and listed as missing',
     ([kind, value]) => {
-      const { output } = run(`for name in ${JSON.stringify(real.names[kind])}:
+      const { output } = run(`import pyspark
+for name in ${JSON.stringify(real.names[kind])}:
     try: getattr(${value}, name)
     except AttributeError as error: print(error)`)
       const refused = output
-        .trim()
         .split('\n')
+        .filter(Boolean)
         .map((message) => message.match(`does not support ${kind}\\.(\\w+)`)?.[1])
       const row = readPage('docs/spark.md').text.match(`Missing in \`${kind}\` (.*)`)?.[1] ?? ''
       const patterns = [...row.matchAll(/`(.*?)`/g)].map(([, name]) => new RegExp(`^${name.replaceAll('*', '.*')}$`))
       expect(refused).toEqual(real.names[kind].filter((name) => patterns.some((pattern) => pattern.test(name))))
     },
   )
+
+  test('each public name of the package pyspark can be imported, and a missing one is refused by name when it is used', () => {
+    const { output } = run(`from pyspark.refusals import LabError, MissingName
+for name in ${JSON.stringify(real.names.pyspark)}:
+    exec(f"from pyspark import {name} as value")
+    if isinstance(value, MissingName):
+        try: print(value(), "is not refused")
+        except LabError as error: assert name in str(error), name`)
+    expect(output).toBe('')
+  })
+
+  test('each method that exists has the parameters of PySpark’s method', () => {
+    const { output } = run(`import inspect, pyspark
+for path, expected in ${JSON.stringify(real.parameters)}.items():
+    kind, name = path.split(".")
+    method = getattr(getattr(pyspark, kind), name, None)
+    if method and [p for p in inspect.signature(method).parameters if p != "self"] != expected: print(path)`)
+    expect(output).toBe('')
+  })
+
+  test('a task that changes a class attribute causes a warning with its name', () => {
+    const { output, warnings } = run('class C: n = 0\ndef f(x): C.n += x\nsc.range(4).foreach(f)\nprint(C.n)')
+    expect(output).toBe('0\n')
+    expect(warnings).toMatchObject([{ code: 'changedVariable', text: expect.stringContaining('C.n') }])
+  })
+
+  test('the recorded result of countByKey keeps a number and its text apart', () => {
+    const { actions } = run('sc.parallelize([(1, "a"), ("1", "b")]).countByKey()')
+    expect(actions[0].result).toEqual({ 1: 1, "'1'": 1 })
+  })
 
   test('each partition of a cartesian product depends on one partition of each parent', () => {
     const { rdds } = run('sc.range(4).cartesian(sc.range(3, numSlices=3))')

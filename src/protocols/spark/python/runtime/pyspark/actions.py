@@ -13,6 +13,7 @@ from typing import Any, Callable, Iterable, Iterator
 from .application import Application
 from .execution import Plan, run_job
 from .files import write_parts
+from .refusals import LabError
 
 Function = Callable[..., Any]
 
@@ -155,7 +156,7 @@ class Actions:
         return self._act('takeOrdered', smallest, smallest, count=num) if num else []
 
     def lookup(self, key: Any) -> list[Any]:
-        partitions = self.partitioner and [self.partitioner.partition_of(key)]
+        partitions = self.partitioner and [self.partitioner(key)]
         return self._act('lookup', lambda pairs: [pair[1] for pair in pairs if pair[0] == key], list, None, partitions)
 
     def _take(self, operation: str, num: int, finish: Function, **details: Any) -> Any:
@@ -209,7 +210,10 @@ class Actions:
 
         self._act('foreachPartition', in_task, lambda _: None, returnsNothing=True)
 
-    def saveAsTextFile(self, path: str) -> None:
+    def saveAsTextFile(self, path: str, compressionCodecClass: str | None = None) -> None:
+        if compressionCodecClass:
+            raise LabError('The lab does not compress output files. Remove compressionCodecClass.')
+
         def to_lines(records: Iterator[Any]) -> list[str]:
             return [record.decode() if isinstance(record, bytes) else str(record) for record in records]
 

@@ -1,7 +1,10 @@
 from __future__ import annotations
 
+import functools
+import tempfile
 from typing import Any
 
+from .executor_process import ExecutorProcess
 from .files import TextFiles
 from .recorder import Recorder
 
@@ -19,8 +22,15 @@ class Application:
         self.context: Any = None
         self.task: Any = None
         self.shuffle_count = 0
-        self.added_files: dict[str, str] = {}
+        self.task_count = 0
+        self.executor = ExecutorProcess()
+        self.local_properties: dict[str, str | None] = {}
         self.system_properties: dict[str, str] = {}
+
+    @functools.cached_property
+    def added_files_folder(self) -> tempfile.TemporaryDirectory[str]:
+        """Python deletes the folder together with this object."""
+        return tempfile.TemporaryDirectory(prefix='clusterscope-added-')
 
     @classmethod
     def start(cls, recorder: Recorder, parallelism: int, scenario_files: list[str] | None) -> Application:

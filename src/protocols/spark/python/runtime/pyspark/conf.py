@@ -4,9 +4,11 @@ from typing import Iterable
 
 from .refusals import DriverObject
 
+EXECUTOR_VARIABLE_PREFIX = 'spark.executorEnv.'
+
 
 class SparkConf(DriverObject):
-    """Accepts every setting. Only spark.master and spark.default.parallelism have an effect."""
+    """Accepts every setting. Only spark.master, spark.default.parallelism and spark.executorEnv.* have an effect."""
 
     def __init__(self, loadDefaults: bool = True) -> None:
         self._settings: dict[str, str] = {}
@@ -31,6 +33,18 @@ class SparkConf(DriverObject):
 
     def setAppName(self, value: str) -> SparkConf:
         return self.set('spark.app.name', value)
+
+    def setSparkHome(self, value: str) -> SparkConf:
+        return self.set('spark.home', value)
+
+    def setExecutorEnv(
+        self, key: str | None = None, value: str | None = None, pairs: Iterable[tuple[str, str]] | None = None
+    ) -> SparkConf:
+        variables = [(key, value)] if pairs is None else pairs
+        return self.setAll((EXECUTOR_VARIABLE_PREFIX + name, text) for name, text in variables)
+
+    def toDebugString(self) -> str:
+        return '\n'.join(f'{key}={value}' for key, value in self.getAll())
 
     def get(self, key: str, defaultValue: str | None = None) -> str | None:
         return self._settings.get(key, defaultValue)

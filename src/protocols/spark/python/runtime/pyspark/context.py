@@ -1,5 +1,6 @@
 from __future__ import annotations
 
+import importlib
 import itertools
 import os
 import re
@@ -8,26 +9,45 @@ import time
 from typing import Any, Callable, Iterable
 
 from .application import Application
-from .closures import copy_records
-from .conf import SparkConf
+from .closures import StoredRecords
+from .conf import EXECUTOR_VARIABLE_PREFIX, SparkConf
 from .execution import Narrow, Plan, Source
+from .job_settings import JobSettings
 from .pairs import Partitioner
 from .rdd import RDD
 from .refusals import DriverObject, LabError
 from .shared_variables import Accumulator, AccumulatorParam, Broadcast
-from .whole_files import find_whole_files, pack_files, read_whole_file
+from .whole_files import SparkFiles, add_file, find_whole_files, pack_files, read_whole_file
 
 MAX_BATCH_SIZE = 1024
 DEFAULT_FILE_PARTITIONS = 2
 
 
-class SparkContext(DriverObject):
+class SparkContext(JobSettings, DriverObject):
     version = '4.1.2'
     pythonVer = '{}.{}'.format(*sys.version_info)
     # PySpark gives the same value if its web interface is turned off.
     uiWebUrl = None
+    PACKAGE_EXTENSIONS = ('.zip', '.egg', '.jar')
 
-    def __init__(self, master: str | None = None, appName: str | None = None, *, conf: SparkConf | None = None) -> None:
+    def __init__(
+        self,
+        master: str | None = None,
+        appName: str | None = None,
+        sparkHome: str | None = None,
+        pyFiles: list[str] | None = None,
+        environment: dict[str, str] | None = None,
+        batchSize: int = 0,
+        serializer: object = None,
+        conf: SparkConf | None = None,
+        gateway: object = None,
+        jsc: object = None,
+        profiler_cls: object = None,
+        udf_profiler_cls: object = None,
+        memory_profiler_cls: object = None,
+    ) -> None:
+        if isinstance(master, SparkConf):
+            raise LabError('The first argument of SparkContext is the master. Write SparkContext(conf=conf).')
         if Application.current.context:
             raise LabError('The program already has a Spark context. Use that one, or SparkContext.getOrCreate().')
         self._conf = SparkConf().setAll(Application.current.system_properties.items())
@@ -44,7 +64,17 @@ class SparkContext(DriverObject):
         self.defaultParallelism = self._configured_parallelism or cores
         self.defaultMinPartitions = min(self.defaultParallelism, DEFAULT_FILE_PARTITIONS)
         self._is_stopped = False
+        self._max_batch_size = batchSize or MAX_BATCH_SIZE
+        self.sparkHome = sparkHome
+        self.environment = {
+            key.removeprefix(EXECUTOR_VARIABLE_PREFIX): value
+            for key, value in self._conf.setExecutorEnv(pairs=(environment or {}).items()).getAll()
+            if key.startswith(EXECUTOR_VARIABLE_PREFIX)
+        }
+        Application.current.executor.environment = self.environment
         Application.current.context = self
+        for path in pyFiles or []:
+            self.addPyFile(path)
 
     @classmethod
     def _predefined(cls) -> SparkContext:
@@ -71,24 +101,19 @@ class SparkContext(DriverObject):
     def setLogLevel(self, logLevel: str) -> None:
         pass
 
-    def setJobDescription(self, value: str) -> None:
-        """Only Spark's web interface shows the description and the group of a job."""
-
-    def setJobGroup(self, groupId: str, description: str, interruptOnCancel: bool = False) -> None:
-        pass
-
     def setCheckpointDir(self, dirName: str) -> None:
         self._checkpoint_folder = dirName
 
+    def sparkUser(self) -> str:
+        return next(filter(None, map(os.environ.get, ('SPARK_USER', 'USER', 'USERNAME'))), 'spark')
+
     def addFile(self, path: str, recursive: bool = False) -> None:
-        if os.path.isdir(path):
-            raise LabError(f'The lab cannot add the folder "{path}". Call addFile for each of its files.')
-        Application.current.added_files[os.path.basename(path)] = find_whole_files(path)[0]
+        add_file(path, recursive)
 
     def addPyFile(self, path: str) -> None:
-        self.addFile(path)
-        found = Application.current.added_files[os.path.basename(path)]
-        sys.path.insert(1, os.path.dirname(found) if found.endswith('.py') else found)
+        added = add_file(path, recursive=False)
+        sys.path.insert(1, added if added.endswith(self.PACKAGE_EXTENSIONS) else SparkFiles.getRootDirectory())
+        importlib.invalidate_caches()
 
     def stop(self) -> None:
         self._is_stopped = True
@@ -102,7 +127,7 @@ class SparkContext(DriverObject):
 
     def _check_is_running(self) -> None:
         if Application.current.task:
-            self.__deepcopy__(None)
+            self.__reduce__()
         if self._is_stopped:
             raise LabError('The program has already stopped this Spark context.')
 
@@ -128,13 +153,18 @@ class SparkContext(DriverObject):
 
     def parallelize(self, c: Iterable[Any], numSlices: int | None = None) -> RDD:
         count = self._check_partitions(self.defaultParallelism if numSlices is None else int(numSlices))
-        records = c if isinstance(c, range) else copy_records(c)
+        records = c if isinstance(c, range) else list(c)
         # PySpark divides batches of records among the partitions, so their sizes can differ by a whole batch.
-        batch = 1 if isinstance(c, range) else max(1, min(len(records) // count, MAX_BATCH_SIZE))
+        batch = 1 if isinstance(c, range) else max(1, min(len(records) // count, self._max_batch_size))
         batches = -(-len(records) // batch)
         starts = [index * batches // count * batch for index in range(count + 1)]
-        copy = iter if isinstance(c, range) else copy_records
-        rdd = self._create_source('parallelize', count, lambda index: copy(records[starts[index] : starts[index + 1]]))
+        parts = [records[start:end] for start, end in zip(starts, starts[1:])]
+        if isinstance(c, range):
+            read = parts.__getitem__
+        else:
+            stored = list(map(StoredRecords, parts))
+            read = lambda index: Application.current.task.memory.receive_records(stored[index])
+        rdd = self._create_source('parallelize', count, read)
         rdd._batch_size = None if isinstance(c, range) else batch
         return rdd
 
@@ -168,8 +198,8 @@ class SparkContext(DriverObject):
         self._check_rdds(rdds)
         shared = rdds[0].partitioner
         if keeps_keys and shared and all(rdd.partitioner == shared for rdd in rdds):
-            groups = [[index] for index in range(shared.partitions)]
-            return [Narrow(plan_of(rdd), groups) for rdd in rdds], shared.partitions, shared
+            groups = [[index] for index in range(shared.numPartitions)]
+            return [Narrow(plan_of(rdd), groups) for rdd in rdds], shared.numPartitions, shared
         owners = [(i, index) for i, rdd in enumerate(rdds) for index in range(rdd.getNumPartitions())]
         inputs = [
             Narrow(plan_of(rdd), [[index] if owner == i else [] for owner, index in owners])

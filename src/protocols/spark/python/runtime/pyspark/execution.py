@@ -10,7 +10,8 @@ from dataclasses import dataclass, field
 from typing import Any, Callable, Iterable, Iterator, NamedTuple, Protocol, Union
 
 from .application import Application
-from .closures import ClosureCopier, copy_records
+from .closures import Payload, StoredRecords, pack_records
+from .task_memory import TaskMemory
 
 # Gets the index of a partition and one iterator for each input, and returns the partition's records.
 PartitionFunction = Callable[..., Iterable[Any]]
@@ -23,7 +24,7 @@ class Dataset(Protocol):
     _id: int
     _operation: str
     _line: int
-    _cache: dict[int, list[Any]]
+    _cache: dict[int, StoredRecords]
     _checkpoint: list[list[Any]] | None
 
     def getNumPartitions(self) -> int: ...
@@ -34,7 +35,7 @@ class Plan:
     """Says how to compute an RDD. `function` has its own copy of the driver's variables."""
 
     rdd: Dataset
-    function: PartitionFunction
+    function: Payload
     inputs: list[Input]
 
 
@@ -53,7 +54,7 @@ class Shuffle:
     parent: Plan
     id: int
     # The map side: gets the index of a partition and its records, and returns one bucket for each new partition.
-    divide: PartitionFunction
+    divide: Payload
     child: Dataset = field(init=False)
     files: list[list[list[Any]]] | None = None
 
@@ -66,8 +67,9 @@ class Task:
 
     def __init__(self, partition: int) -> None:
         self.partition = partition
-        self.copier = ClosureCopier()
-        self.has_ended = False
+        self.memory = TaskMemory()
+        # The task's own sum for each accumulator.
+        self.sums: dict[Any, Any] = {}
         self._recorder = Application.current.recorder
         self._streams: list[Iterator[Any]] = []
 
@@ -75,27 +77,31 @@ class Task:
         rdd = plan.rdd
         if partition not in rdd._cache:
             if rdd._checkpoint is None:
-                records = self._compute(plan, partition, [self._read(source, partition) for source in plan.inputs])
+                # The function comes first, because its class attributes are from the time at which it was captured.
+                function = self.memory.receive(plan.function)
+                records = self._compute(rdd, function, partition, [self._read(item, partition) for item in plan.inputs])
             else:
-                records = iter(copy_records(rdd._checkpoint[partition]))
+                records = self.memory.receive_records(StoredRecords(rdd._checkpoint[partition]))
             stream = self._recorder.observe_partition(rdd._id, partition, records)
             self._streams.append(stream)
             if not rdd.is_cached:
                 # The wrapper keeps the stream open, even if its reader is closed early.
                 return itertools.chain(stream)
-            rdd._cache[partition] = copy_records(stream)
-        return iter(copy_records(rdd._cache[partition]))
+            rdd._cache[partition] = StoredRecords(stream)
+        return self.memory.receive_records(rdd._cache[partition])
 
-    def _compute(self, plan: Plan, partition: int, inputs: list[Iterator[Any]]) -> Iterator[Any]:
-        with self.blame(plan.rdd):
-            yield from self.copier.copy(plan.function)(partition, *inputs)
+    def _compute(
+        self, rdd: Dataset, function: PartitionFunction, partition: int, inputs: list[Iterator[Any]]
+    ) -> Iterator[Any]:
+        with self.blame(rdd):
+            yield from function(partition, *inputs)
 
     def _read(self, source: Input, partition: int) -> Iterator[Any]:
         if isinstance(source, Source):
             return iter(source.read(partition))
         if isinstance(source, Narrow):
             return itertools.chain(*(self.open(source.parent, index) for index in source.groups[partition]))
-        return iter(copy_records(record for file in source.files for record in file[partition]))
+        return self.memory.receive_records(StoredRecords(record for file in source.files for record in file[partition]))
 
     @contextlib.contextmanager
     def blame(self, rdd: Dataset) -> Iterator[None]:
@@ -110,12 +116,12 @@ class Task:
             raise
 
     def end(self) -> None:
-        for name, line in self.copier.changed_variables():
+        for name, line in self.memory.changed_variables():
             text = f'A task changes the variable {name}, but only its own copy. The driver does not see the change.'
             self._recorder.warn('changedVariable', text, line)
-        self.has_ended = True
         # The figure shows whole partitions. Spark would not compute the remaining records, so the program must not
-        # see their output or their errors.
+        # see their output, their errors or their additions to accumulators.
+        self.sums = {}
         with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
             for stream in reversed(self._streams):
                 with contextlib.suppress(Exception):
@@ -123,17 +129,24 @@ class Task:
                         pass
 
 
-def run_task(plan: Plan, partition: int, function: PartitionFunction, owner: Dataset | None = None) -> list[Any]:
+def run_task(plan: Plan, partition: int, function: Payload, owner: Dataset | None = None) -> list[Any]:
     application = Application.current
     task = application.task = Task(partition)
+    application.task_count += 1
     try:
-        records = task.open(plan, partition)
-        with task.blame(owner) if owner else contextlib.nullcontext():
-            result = copy_records(task.copier.copy(function)(partition, records))
-        task.end()
-        return result
+        with application.executor.activate():
+            finish = task.memory.receive(function)
+            records = task.open(plan, partition)
+            with task.blame(owner) if owner else contextlib.nullcontext():
+                result = pack_records(finish(partition, records))
+            sums = pack_records(task.sums.items())
+            task.end()
     finally:
+        task.memory.restore_classes()
         application.task = None
+    for accumulator, term in sums.load().value:
+        accumulator.add(term)
+    return result.load().value
 
 
 def write_missing_shuffles(plan: Plan, visited: set[Plan]) -> None:
@@ -156,7 +169,8 @@ def run_job(
 ) -> list[list[Any]]:
     """Returns the result of each task."""
     write_missing_shuffles(plan, set())
-    results = {index: run_task(plan, index, lambda _, records: function(records)) for index in partitions}
+    payload = Payload(lambda _, records: function(records))
+    results = {index: run_task(plan, index, payload) for index in partitions}
     if results:
         Application.current.recorder.add_job(results)
     return list(results.values())

@@ -19,16 +19,16 @@ Pairs = Iterable[Any]
 
 
 class Partitioner(NamedTuple):
-    partitions: int
-    function: Function
+    numPartitions: int
+    partitionFunc: Function
     is_range: bool = False
 
-    def partition_of(self, key: Any) -> int:
-        return self.function(key) % self.partitions
+    def __call__(self, key: Any) -> int:
+        return self.partitionFunc(key) % self.numPartitions
 
     @property
     def kind(self) -> str:
-        return 'range' if self.is_range else 'hash' if self.function is portable_hash else 'custom'
+        return 'range' if self.is_range else 'hash' if self.partitionFunc is portable_hash else 'custom'
 
 
 def identity(value: Any) -> Any:

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from types import GenericAlias
 from typing import Any, Callable, Iterable, Iterator
 
 from .actions import Actions, Function
 from .application import Application
-from .closures import ClosureCopier
+from .closures import Payload, StoredRecords
 from .execution import Input, Narrow, PartitionFunction, Plan, Shuffle
 from .hashing import portable_hash
 from .lineage import Lineage
@@ -14,14 +15,12 @@ from .numeric_actions import NumericActions
 from .pairs import PairTransformations, Partitioner
 from .positional import PositionalTransformations
 from .refusals import DriverObject, LabError
+from .repartitioning import deal_batches
 from .sampling import Sampling
 from .sorting import Sorting
 from .storagelevel import StorageLevel
 
 __all__ = ['RDD', 'portable_hash']
-
-# PySpark's `repartition` deals out batches of records, so a small RDD can leave partitions empty.
-REPARTITION_BATCH_SIZE = 10
 
 
 def describe_dependency(source: Narrow | Shuffle) -> dict[str, Any]:
@@ -39,6 +38,8 @@ def describe_dependency(source: Narrow | Shuffle) -> dict[str, Any]:
 class RDD(
     Actions, NumericActions, PairTransformations, PositionalTransformations, Sampling, Sorting, Lineage, DriverObject
 ):
+    __class_getitem__ = classmethod(GenericAlias)
+
     def __init__(
         self,
         context: DriverObject,
@@ -63,7 +64,7 @@ class RDD(
         self._function = function
         self._inputs = inputs
         self._fixed: Plan | None = None
-        self._cache: dict[int, list[Any]] = {}
+        self._cache: dict[int, StoredRecords] = {}
         if isinstance(inputs, RDD):
             dependencies = [{'kind': 'narrow', 'parent': inputs._id, 'offset': 0}]
         else:
@@ -85,7 +86,7 @@ class RDD(
         inputs = self._inputs
         if isinstance(inputs, RDD):
             inputs = [Narrow(inputs._plan(), [[index] for index in range(self._partitions)])]
-        return Plan(self, ClosureCopier().copy(self._function), inputs)
+        return Plan(self, Payload(self._function), inputs)
 
     def _fixed_plan(self) -> Plan:
         """PySpark captures the variables only once for `collect`, `cache`, `union` and `coalesce`."""
@@ -106,7 +107,7 @@ class RDD(
         **details: Any,
     ) -> RDD:
         application = Application.current
-        shuffle = Shuffle(self._plan(), application.shuffle_count, ClosureCopier().copy(divide))
+        shuffle = Shuffle(self._plan(), application.shuffle_count, Payload(divide))
         application.shuffle_count += 1
         shuffle.child = RDD(
             self.context, operation, partitions, lambda _, records: after(records), [shuffle], partitioner, **details
@@ -133,10 +134,15 @@ class RDD(
         Application.current.recorder.name_after_variable(self._id)
         return self
 
+    def cleanShuffleDependencies(self, blocking: bool = False) -> None:
+        """The lab keeps the shuffle files, which does not change any result."""
+
     def getStorageLevel(self) -> StorageLevel:
         return self._storage_level
 
     def persist(self, storageLevel: StorageLevel = StorageLevel.MEMORY_ONLY) -> RDD:
+        if self.is_cached and storageLevel != self._storage_level:
+            raise LabError('Spark cannot change the storage level of an RDD that has one. Call unpersist() first.')
         if storageLevel == StorageLevel.NONE:
             return self
         if storageLevel.replication > 1:
@@ -173,6 +179,8 @@ class RDD(
     def mapPartitionsWithIndex(self, f: Function, preservesPartitioning: bool = False) -> RDD:
         return self._pipe('mapPartitionsWithIndex', f, preservesPartitioning)
 
+    mapPartitionsWithSplit = mapPartitionsWithIndex
+
     def glom(self) -> RDD:
         return self._pipe('glom', lambda _, records: [list(records)])
 
@@ -205,13 +213,7 @@ class RDD(
         )
 
     def _deal_batches(self, operation: str, count: int) -> RDD:
-        def divide(index: int, records: Iterator[Any]) -> list[list[Any]]:
-            buckets: list[list[Any]] = [[] for _ in range(count)]
-            for position, record in enumerate(records):
-                buckets[(index + position // REPARTITION_BATCH_SIZE) % count].append(record)
-            return buckets
-
-        return self._shuffle(operation, count, divide, iter)
+        return self._shuffle(operation, count, lambda index, records: deal_batches(index, records, count), iter)
 
     def coalesce(self, numPartitions: int, shuffle: bool = False) -> RDD:
         count = self.context._check_partitions(numPartitions)

@@ -208,7 +208,9 @@ def to_json_value(value: Any, depth: int) -> Any:
     if depth == 0:
         return '…'
     if isinstance(value, dict):
-        return {str(key): to_json_value(item, depth - 1) for key, item in value.items()}
+        # The keys 1 and '1' must stay two entries.
+        format_key = str if len(set(map(str, value))) == len(value) else repr
+        return {format_key(key): to_json_value(item, depth - 1) for key, item in value.items()}
     if isinstance(value, (set, frozenset)):
         return sorted((to_json_value(item, depth - 1) for item in value), key=to_json)
     if isinstance(value, (list, tuple, ResultIterable)):

@@ -1,38 +1,49 @@
-"""The two kinds of variables that tasks share with the driver. No task gets its own copy of them."""
+"""The two kinds of variables that tasks share with the driver."""
 
 from __future__ import annotations
 
 import copy
+from types import GenericAlias
 from typing import Any
 
 from .application import Application
+from .closures import Payload, SharedVariable
 from .refusals import LabError
 
 
-class Broadcast:
+class Broadcast(SharedVariable):
+    __class_getitem__ = classmethod(GenericAlias)
+
     def __init__(self, value: Any) -> None:
         self._driver_value = value
-        self._task_value = copy.deepcopy(value)
+        self._payload = Payload(value)
 
     @property
     def value(self) -> Any:
-        return self._task_value if Application.current.task else self._driver_value
+        task = Application.current.task
+        return task.memory.receive(self._payload) if task else self._driver_value
 
     def unpersist(self, blocking: bool = False) -> None:
         pass
 
     destroy = unpersist
 
-    def __deepcopy__(self, _memo: Any) -> Broadcast:
-        return self
-
 
 class AccumulatorParam:
+    __class_getitem__ = classmethod(GenericAlias)
+
+    def zero(self, value: Any) -> Any:
+        return type(value)()
+
     def addInPlace(self, value1: Any, value2: Any) -> Any:
         return value1 + value2
 
 
-class Accumulator:
+class Accumulator(SharedVariable):
+    """Each task adds to its own sum, which starts at `zero`. The driver adds that sum when the task has succeeded."""
+
+    __class_getitem__ = classmethod(GenericAlias)
+
     def __init__(self, value: Any, param: AccumulatorParam) -> None:
         self._value = value
         self._param = param
@@ -51,8 +62,12 @@ class Accumulator:
 
     def add(self, term: Any) -> None:
         task = Application.current.task
-        if not (task and task.has_ended):
+        if task is None:
             self._value = self._param.addInPlace(self._value, term)
+            return
+        if self not in task.sums:
+            task.sums[self] = copy.deepcopy(self._param.zero(self._value))
+        task.sums[self] = self._param.addInPlace(task.sums[self], term)
 
     def __iadd__(self, term: Any) -> Accumulator:
         self.add(term)
@@ -60,6 +75,3 @@ class Accumulator:
 
     def __str__(self) -> str:
         return str(self._value)
-
-    def __deepcopy__(self, _memo: Any) -> Accumulator:
-        return self

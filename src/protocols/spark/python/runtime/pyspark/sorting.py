@@ -43,7 +43,7 @@ class Sorting:
 
     def _sort(self, operation: str, ascending: bool, count: int | None, order_of: Function) -> Self:
         """Runs two jobs at once, to count and to sample the keys. The sample gives each partition its key range."""
-        count = self._partitioner(count).partitions
+        count = self._partitioner(count).numPartitions
         keeps_keys = operation == 'sortByKey'
 
         def sort(pairs: Pairs) -> list[Any]:

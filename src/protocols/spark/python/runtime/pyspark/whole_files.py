@@ -5,10 +5,11 @@ from __future__ import annotations
 import math
 import os
 import re
+import shutil
 from pathlib import Path
 
 from .application import Application
-from .refusals import LabError
+from .refusals import LabError, PartialApi
 
 
 def find_whole_files(paths: str | os.PathLike[str]) -> list[str]:
@@ -44,10 +45,33 @@ def read_whole_file(path: str) -> tuple[str, str]:
     return f'file:{Path(path).as_posix()}', text
 
 
-class SparkFiles:
+def add_file(path: str | os.PathLike[str], recursive: bool) -> str:
+    """Puts a file or a folder into the root directory of SparkFiles, and returns its path there."""
+    is_folder = os.path.isdir(path)
+    if is_folder and not recursive:
+        raise LabError(f'"{path}" is a folder. Pass recursive=True to addFile.')
+    # The files of a folder are inputs of the run too.
+    found = find_whole_files(path)
+    source = os.path.abspath(path) if is_folder else found[0]
+    target = os.path.join(SparkFiles.getRootDirectory(), os.path.basename(os.path.normpath(path)))
+    if not os.path.exists(target):
+        try:
+            # The page would offer a copy for download, like any file that the program writes.
+            os.symlink(source, target, is_folder)
+        except OSError:
+            # Windows needs a privilege for links.
+            (shutil.copytree if is_folder else shutil.copyfile)(source, target)
+    return target
+
+
+class SparkFiles(PartialApi):
+    @staticmethod
+    def getRootDirectory() -> str:
+        return Application.current.added_files_folder.name
+
     @staticmethod
     def get(filename: str) -> str:
-        path = Application.current.added_files.get(filename)
-        if path is None:
+        path = os.path.join(SparkFiles.getRootDirectory(), filename)
+        if os.path.isabs(filename) or not os.path.exists(path):
             raise LabError(f'No added file has the name "{filename}". Call sc.addFile first, and omit the folders.')
         return path
