@@ -24,4 +24,4 @@ export type PythonWorkerReply =
   | { readonly snapshot: Uint8Array | undefined }
   | { readonly result: string }
   | { readonly exception: string }
-  | { readonly failure: PythonFailureKind }
+  | { readonly failure: PythonFailureKind; readonly partialResult?: string }

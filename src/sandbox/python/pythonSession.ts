@@ -18,18 +18,18 @@ export interface PythonSession {
   /** Imports a module from /clusterscope and calls `fn(argument)`. The user's code can forge the result. */
   call(module: string, fn: string, argument: string): Promise<string>
   /**
-   * Like `call`, but the time limit first raises KeyboardInterrupt. If `fn` then returns promptly, the promise rejects
-   * with an `InterruptedCallError`.
+   * Like `call`, but the time limit first raises KeyboardInterrupt. If `fn` returns promptly after that, or after
+   * reaching the memory limit, the promise rejects with an `InterruptedCallError`.
    */
   callInterruptibly(module: string, fn: string, argument: string): Promise<string>
 }
 
-/** The call exceeded the time limit. It is a failure even if the program caught the interrupt and finished. */
+/** The call exceeded the time or memory limit. It is a failure even if the program caught the error and finished. */
 export class InterruptedCallError extends UserCodeError {
   readonly partialResult: string
 
-  constructor(partialResult: string) {
-    super(FAILURE_MESSAGES.time)
+  constructor(limit: 'time' | 'memory', partialResult: string) {
+    super(FAILURE_MESSAGES[limit])
     this.partialResult = partialResult
   }
 }
@@ -114,9 +114,12 @@ function createSession(sandbox: PythonSandbox): PythonSession {
     const message = isInterruptible ? { ...request, interruptAfterMs: remainingMs } : request
     const reply = await sandbox.request(message).finally(() => clearTimeout(timer))
     remainingMs -= performance.now() - startedAt
+    const { partialResult } = fieldsOf(reply)
+    if (isInterruptible && typeof partialResult === 'string')
+      throw new InterruptedCallError('memory', readResult(sandbox, { result: partialResult }))
     if (!isInterruptible || remainingMs > 0) return readResult(sandbox, reply)
     if (typeof fieldsOf(reply).result !== 'string') throw new UserCodeError(FAILURE_MESSAGES.time)
-    throw new InterruptedCallError(readResult(sandbox, reply))
+    throw new InterruptedCallError('time', readResult(sandbox, reply))
   }
 
   function enqueue(request: PythonWorkRequest, isInterruptible = false): Promise<string> {

@@ -47,17 +47,24 @@ async function serveSession(port: MessagePort, start: PythonStartRequest): Promi
   Reflect.deleteProperty(globalThis, 'fetch')
   const snapshot = start.snapshot === undefined ? pyodide.makeMemorySnapshot() : undefined
   const isOutOfMemory = limitWasmMemory()
-  // The page ends the worker when it receives a failure, so the program cannot catch these two.
-  limitFileWrites(pyodide, () => reply({ failure: 'memory' }))
+  let isInterruptible = false
+  let isOutOfFileSpace = false
+  // The page ends the worker when it receives a failure. An interruptible call may first return what it has.
+  limitFileWrites(pyodide, () => {
+    isOutOfFileSpace = true
+    if (!isInterruptible) reply({ failure: 'memory' })
+  })
   limitPrinting(pyodide, () => reply({ failure: 'output' }))
   const serve: (request: string) => string = pyodide.pyimport(SETUP_MODULE).serve
 
   function answer(request: PythonWorkRequest): PythonWorkerReply {
     const { interruptAfterMs, ...work } = { interruptAfterMs: undefined, ...request }
     const cancelInterrupt = interruptAfterMs === undefined ? undefined : interruptAfter(pyodide, interruptAfterMs)
+    isInterruptible = interruptAfterMs !== undefined
     try {
       const text = serve(JSON.stringify(work))
-      if (isOutOfMemory() || text.startsWith('-MemoryError')) return { failure: 'memory' }
+      if (isOutOfMemory() || isOutOfFileSpace || text.startsWith('-MemoryError'))
+        return { failure: 'memory', ...(isInterruptible && text.startsWith('+') && { partialResult: text.slice(1) }) }
       if (text.startsWith('-')) return { exception: text.slice(1, MAX_EXCEPTION_MESSAGE_LENGTH) }
       return text.length > PYTHON_OUTPUT_LIMIT_MB * 2 ** 20 ? { failure: 'output' } : { result: text.slice(1) }
     } catch (error) {

@@ -3,6 +3,8 @@ import { PYTHON_MEMORY_LIMIT_MB, PYTHON_OUTPUT_LIMIT_MB } from './pythonLimits.t
 
 const MAX_MEMORY_BYTES = PYTHON_MEMORY_LIMIT_MB * 2 ** 20
 const WASM_PAGE_BYTES = 2 ** 16
+/** Emscripten's number for ENOSPC. */
+const NO_SPACE_ERRNO = 51
 
 const CAPABILITIES = [
   // The sandbox's policy has to allow this worker, so it would also allow a nested worker with the same restrictions.
@@ -45,26 +47,25 @@ export function limitWasmMemory(): () => boolean {
   return () => wasRefused
 }
 
-/** Returns a function that adds up bytes. Above the limit, it calls `onExceeded` once and throws. */
-function createByteBudget(maxBytes: number, onExceeded: () => void): (bytes: number) => void {
+/** Returns a function that adds up bytes. Above the limit, it calls `onExceeded` once and returns false. */
+function createByteBudget(maxBytes: number, onExceeded: () => void): (bytes: number) => boolean {
   let total = 0
   return (bytes) => {
     const wasExceeded = total > maxBytes
     total += bytes
-    if (total <= maxBytes) return
-    if (!wasExceeded) onExceeded()
-    throw new RangeError('Limit exceeded')
+    if (total > maxBytes && !wasExceeded) onExceeded()
+    return total <= maxBytes
   }
 }
 
-/** Files are stored outside the interpreter's memory, so they need their own limit. */
+/** Files are stored outside the interpreter's memory, so they need their own limit. Python raises `OSError` above it. */
 export function limitFileWrites({ FS }: PyodideAPI, onExceeded: () => void): void {
   const spend = createByteBudget(MAX_MEMORY_BYTES, onExceeded)
   const { MEMFS } = FS.filesystems
   for (const name of ['expandFileStorage', 'resizeFileStorage']) {
     const resize = MEMFS[name]
     MEMFS[name] = (file: { usedBytes: number }, bytes: number) => {
-      spend(Math.max(0, bytes - file.usedBytes))
+      if (!spend(Math.max(0, bytes - file.usedBytes))) throw new FS.ErrnoError(NO_SPACE_ERRNO)
       resize(file, bytes)
     }
   }
@@ -74,7 +75,7 @@ export function limitFileWrites({ FS }: PyodideAPI, onExceeded: () => void): voi
 export function limitPrinting(pyodide: PyodideAPI, onExceeded: () => void): void {
   const spend = createByteBudget(PYTHON_OUTPUT_LIMIT_MB * 2 ** 20, onExceeded)
   const write = ({ length }: Uint8Array) => {
-    spend(length)
+    if (!spend(length)) throw new RangeError('Limit exceeded')
     return length
   }
   pyodide.setStdout({ write })

@@ -2,12 +2,13 @@ import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import type { SparkScenario } from '../../../protocols/spark/config.ts'
 import { SPARK_INPUT_LIMITS } from '../../../protocols/spark/format.ts'
-import { findNotebookPosition, formatProgramPosition } from '../../../protocols/spark/python/notebook.ts'
+import { formatProgramPosition } from '../../../protocols/spark/python/notebook.ts'
 import {
   detectSparkProgramLanguage,
   type SparkProgramLanguage,
 } from '../../../protocols/spark/python/programLanguage.ts'
 import { printedOutputOf, recordedRunOf } from '../../../protocols/spark/python/recording.ts'
+import type { PysparkRecording } from '../../../protocols/spark/python/recordingField.ts'
 import { PYTHON_MISSING_MESSAGE } from '../../../sandbox/python/pythonLimits.ts'
 import { revealPane } from '../../../store/sidebar.ts'
 import { ArchivedDraftDropdownItems } from '../../../ui/code-editor/ArchivedDraftDropdownItems.tsx'
@@ -40,6 +41,11 @@ const HINTS = {
   javascript:
     'Create an RDD with sc.textFile or sc.parallelize. Only an action, such as collect or count, starts a job. A pair is an array: [key, value].',
   python: `Paste a PySpark program that uses RDDs, or drop its .py or .ipynb file here. The variable sc already exists.${import.meta.env.IS_SINGLE_FILE ? '' : ' Python runs in your browser.'}`,
+}
+
+function hasResults(recording: PysparkRecording): boolean {
+  const { writtenFiles, warnings } = recordedRunOf(recording)
+  return printedOutputOf(recording) !== '' || writtenFiles !== undefined || warnings.length > 0
 }
 
 interface ProgramEditorProps {
@@ -117,9 +123,8 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
         drafts.finish(() =>
           editSparkScenario('the program', (old) => applySparkDraft(old, draft, outcome.recording), 0),
         )
-        // Only the State panel shows the written files, and the values of all cells.
-        const run = outcome.recording && recordedRunOf(outcome.recording)
-        if (run?.writtenFiles || (run && findNotebookPosition(draft.program, 1))) revealPane('State')
+        // Only the State panel shows the whole output, the written files and the warnings.
+        if (outcome.recording && hasResults(outcome.recording)) revealPane('State')
         onClose()
       },
     )
@@ -178,7 +183,7 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
             </label>
           )}
           {results && (
-            <ProgramResults program={lastProgram} results={results} scrollsIntoView={!!failure?.whyNotRecorded} />
+            <ProgramResults program={lastProgram} results={results} scrollsIntoView={!!failure && (failure.error?.line ?? null) === null} />
           )}
           <p className={styles.note}>
             {HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>

@@ -19,7 +19,7 @@ const RUNTIME_FILES = import.meta.glob<string>('../../../protocols/spark/python/
   eager: true,
 })
 
-/** Keeps the output and the files of a program that reached the time limit. */
+/** Keeps the output and the files of a program that reached the time or memory limit. */
 function parseInterruptedReply(thrown: unknown): PysparkReply {
   if (!(thrown instanceof InterruptedCallError)) throw thrown
   const reply = parsePysparkReply(thrown.partialResult)

@@ -2,7 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../engine/text/plural.ts'
-import { recordedRunOf } from '../../../protocols/spark/python/recording.ts'
+import { printedOutputOf, recordedRunOf } from '../../../protocols/spark/python/recording.ts'
 import {
   formatSparkWarning,
   printedSparkOutput,
@@ -42,15 +42,18 @@ export function SparkStatePane() {
   const node = selected === SPARK_DRIVER_ADDRESS && !isChosen ? (frame.last?.from ?? selected) : selected
   const state = frame.state(node)
   const driver = sparkDriverOf(frame)
-  const output = printedSparkOutput(driver)
   const recording = scenario?.config.recording
   const writtenFiles = recording && recordedRunOf(recording).writtenFiles
+  // Python has already run, so the user need not step through the replay to see the result.
+  const showsWholeRun = recording !== undefined && frame.last === undefined
+  const output = showsWholeRun ? printedOutputOf(recording) : printedSparkOutput(driver)
+  const warnings = showsWholeRun ? recordedRunOf(recording).warnings : (driver.warnings ?? [])
 
   return (
     <div className={styles.state}>
       {output !== '' && (
         <section className={styles.section}>
-          <h2>Printed output</h2>
+          <h2>{showsWholeRun ? 'Printed output of the whole run' : 'Printed output'}</h2>
           <PrintedOutput text={output} />
         </section>
       )}
@@ -60,10 +63,10 @@ export function SparkStatePane() {
           <OutputFiles {...writtenFiles} />
         </section>
       )}
-      {driver.warnings && (
+      {warnings.length > 0 && (
         <section className={styles.section} data-program-warnings>
           <h2>Warnings</h2>
-          {driver.warnings.map((warning, i) => (
+          {warnings.map((warning, i) => (
             <p key={i}>{formatSparkWarning(warning, scenario?.config.program ?? '')}</p>
           ))}
         </section>

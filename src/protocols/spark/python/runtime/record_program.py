@@ -26,6 +26,7 @@ from pyspark.sql import SparkSession
 
 RUNTIME_FOLDER = os.path.dirname(os.path.abspath(__file__))
 INPUT_FILE_TIME = 1_000_000_000
+MEMORY_RESERVE_BYTES = 4_000_000
 
 
 class OutputLimitExceeded(BaseException):
@@ -116,6 +117,7 @@ def execute(source: str, path: str, arguments: list[str]) -> None:
     sys.argv = [path, *arguments]
     # The runtime comes first, so that an installed PySpark cannot replace it.
     sys.path = [RUNTIME_FOLDER, os.path.dirname(os.path.abspath(path)), *sys.path]
+    reserve = bytearray(MEMORY_RESERVE_BYTES)
     try:
         if is_notebook(source):
             run_notebook(source, path, vars(program))
@@ -124,6 +126,12 @@ def execute(source: str, path: str, arguments: list[str]) -> None:
     except SystemExit as stop:
         if stop.code not in (None, 0):
             raise
+    except MemoryError as error:
+        # The reply with the program's output needs memory too.
+        del reserve
+        traceback.clear_frames(error.__traceback__)
+        vars(program).clear()
+        raise
     finally:
         sys.modules['__main__'], sys.argv, sys.path = saved
         # Many programs never close their files. The garbage collector may drop a file's buffer without writing it.
