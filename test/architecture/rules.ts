@@ -101,6 +101,9 @@ const keepsFoldersApart =
     const [from, to] = [labOf(edge.from), labOf(edge.to)]
     const isRegistry = (path: string) => path === `src/${layer}/registry.ts`
     if (from && to && SHARED[to]?.includes(from)) return undefined
+    // The editor that runs notebooks hands their mrjob jobs to the MapReduce lab.
+    if (edge.from.startsWith('src/labs/spark/editor/') && edge.to.startsWith('src/labs/mapreduce/python/'))
+      return undefined
     if (from && to && from !== to) return `${layer}/${from} may not import ${layer}/${to}`
     if (from && isRegistry(edge.to)) return `${layer}/${from} may not import the registry that lists it`
     if (!from && to && !isRegistry(edge.from)) return `only the registry may import ${layer}/${to}`

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { common } from './locators/common.ts'
 import { jobEditor } from './locators/mapreduce.ts'
+import { pythonFailures } from './locators/python.ts'
 import { programEditor, sparkPanes } from './locators/sparkPanes.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, showPanel, test, waitUntilReady } from './support/fixtures.ts'
@@ -209,6 +210,7 @@ test('pasted Python runs once, and its link replays without Python', async ({ pa
   await expect(programEditor.code(page)).not.toContainText('toDF')
   await programEditor.run(page).click()
   await expect(page).not.toHaveURL(/spark-lazy/)
+  await expect(sparkPanes.output(page)).toHaveText('3 errors')
 
   const downloads = listPythonDownloads(page)
   await page.reload()
@@ -236,4 +238,44 @@ test('a PySpark file opens in the program editor from any page', async ({ page }
   await page.locator('input[type=file]').setInputFiles({ name: 'a.py', mimeType: '', buffer: Buffer.from(PYSPARK) })
   await expect(programEditor.code(page)).toContainText('SparkContext()')
   await expect(programEditor.arguments(page)).toHaveValue('text.txt')
+})
+
+test('a notebook runs its mrjob jobs, and links them to the MapReduce lab', async ({ page }) => {
+  // The notebook and its two jobs start five interpreters.
+  test.slow()
+  const cells = [
+    `%%file job.py
+import os
+from mrjob.job import MRJob
+class Job(MRJob):
+    def mapper(self, _, line): yield os.environ['KEY'], 1
+    def reducer(self, key, ones): yield key, sum(ones)`,
+    '%env KEY=lines\n!python job.py trees.txt -q --no-conf > out.txt\nprint(open("out.txt").read())',
+    '!python job.py out.txt',
+  ].map((source) => ({ cell_type: 'code', source }))
+  await open(page, LAZY)
+  await page.locator('input[type=file]').setInputFiles([
+    { name: 'a.ipynb', mimeType: '', buffer: Buffer.from(JSON.stringify({ cells })) },
+    { name: 'trees.txt', mimeType: '', buffer: Buffer.from('oak\nelm\n') },
+  ])
+  await expect(programEditor.code(page)).toContainText('MRJob')
+  await programEditor.run(page).click()
+  await expect(sparkPanes.output(page)).toHaveText('env: KEY=lines "lines" 2 "lines" 1', { timeout: 120_000 })
+  await expect(programEditor.jobLinks(page)).toHaveCount(2)
+  await open(page, (await programEditor.jobLinks(page).first().getAttribute('href')) as string)
+  await expect(page).toHaveURL(/#\/mapreduce\//)
+})
+
+test('the output of a Python program survives the limits on memory and on files', async ({ page }) => {
+  await open(page, LAZY)
+  await programEditor.openButton(page).click()
+  for (const [output, statement] of [
+    ['memory', 'big = []\nwhile True: big.append("x" * 10_000_000 + str(len(big)))'],
+    ['files', 'open("file", "w").truncate(10**9)'],
+  ] as const) {
+    await programEditor.code(page).fill(`import pyspark\nprint("${output}")\n${statement}`)
+    await programEditor.run(page).click()
+    await expect(sparkPanes.output(page)).toHaveText(output, { timeout: 60_000 })
+    await expect(programEditor.dialog(page)).toContainText(pythonFailures.memory)
+  }
 })

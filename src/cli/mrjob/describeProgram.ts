@@ -18,6 +18,8 @@ import { isRegularFile } from '../streaming/run/findProgram.ts'
 
 const RUNTIME_FOLDER = isInstalledPackage ? 'lib/mrjob-python/' : 'src/protocols/mapreduce/mrjob/runtime/'
 
+export const mrjobPackageFolder: string = fileURLToPath(new URL(RUNTIME_FOLDER, packageRootUrl()))
+
 /** With a fixed hash seed, a set has the same order in every task and in every run. */
 export const PYTHON_ENVIRONMENT = { PYTHONHASHSEED: '0', PYTHONUTF8: '1' } as const
 

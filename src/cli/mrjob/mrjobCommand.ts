@@ -6,6 +6,7 @@ import { formatErrorLines } from '../../engine/scenario/createExpectedGotError.t
 import { InputError, throwIfInputIsInvalid } from '../../library/inputError.ts'
 import { type MrjobDescription, planMrjobSteps } from '../../protocols/mapreduce/mrjob/mrjobSteps.ts'
 import { StreamingTaskError } from '../../protocols/mapreduce/streaming/streamingResult.ts'
+import { isNotebookFileName } from '../../protocols/spark/python/notebook.ts'
 import { cliCommandPrefix, getUserWorkingDirectory } from '../installation.ts'
 import { writeStdout } from '../output.ts'
 import { checkAppIsBuilt, serveAppWithScenario } from '../page.ts'
@@ -18,6 +19,7 @@ import { runMrjobSteps } from './runSteps.ts'
 
 const HELP = `Usage: ${cliCommandPrefix} mrjob FILE [the job's options] [INPUT ...]
 Runs an mrjob program with this computer’s Python 3, and prints its output lines. mrjob need not be installed.
+FILE can also be a notebook (.ipynb) that starts its jobs with !python. A notebook accepts only --scenario.
 INPUT is a file, a .gz file or a folder. Without INPUT, the job reads standard input.
 
   --scenario FILE          saves the run as a scenario
@@ -37,6 +39,7 @@ export async function runMrjobCommand(args: readonly string[]): Promise<number> 
     return 0
   }
   const { file, jobArguments, scenario, opensApp } = parseLeadingOptions(args)
+  if (isNotebookFileName(file)) return (await import('../spark/sparkCommand.ts')).runSparkCommand(args)
   const program = resolve(getUserWorkingDirectory(), file)
   if (!isRegularFile(program)) throw new InputError([{ path: file, text: 'no file has this name' }])
   try {

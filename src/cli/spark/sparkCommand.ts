@@ -22,15 +22,18 @@ import {
   findNotebookPosition,
   formatProgramPosition,
   isNotebookFileName,
+  isNotebookProgram,
   MAX_NOTEBOOK_BYTES,
 } from '../../protocols/spark/python/notebook.ts'
+import type { NotebookJobSettings } from '../../protocols/spark/python/notebookJobs.ts'
 import { detectSparkProgramLanguage } from '../../protocols/spark/python/programLanguage.ts'
-import { createPysparkRecording, type PysparkReply } from '../../protocols/spark/python/pythonRequest.ts'
+import { createPysparkRecording, hasNoRdd, type PysparkReply } from '../../protocols/spark/python/pythonRequest.ts'
 import { recordedRunOf } from '../../protocols/spark/python/recording.ts'
 import { DEFAULT_INPUT_FILE_NAME, type TextInput } from '../../protocols/textInput.ts'
 import { parseCliArguments, parseIntegerOption, validateCliOptions } from '../arguments.ts'
 import { readInputText } from '../input.ts'
 import { cliCommandPrefix, getUserWorkingDirectory, resolveInputPath } from '../installation.ts'
+import { mrjobPackageFolder } from '../mrjob/describeProgram.ts'
 import { writeOutputFile, writeStdout } from '../output.ts'
 import { checkScenarioPathIsWritable } from '../streaming/saveScenario.ts'
 import { runWithLocalPython } from './localPython.ts'
@@ -140,6 +143,15 @@ function printActionResults(program: string, reply: PysparkReply): void {
       )
 }
 
+/** Each job saves its own run, so the scenario holds the last job, unless a Spark run replaces it. */
+function createNotebookJobSettings(scenarioPath: string | undefined): NotebookJobSettings {
+  const options = scenarioPath === undefined ? [] : ['--scenario', scenarioPath]
+  return {
+    packageFolder: mrjobPackageFolder,
+    command: [process.execPath, process.argv[1] as string, 'mrjob', ...options],
+  }
+}
+
 /** Runs the verb `spark` and returns its exit status. */
 export async function runSparkCommand(allArguments: readonly string[]): Promise<number> {
   const { options, others } = splitArguments(allArguments)
@@ -151,6 +163,11 @@ export async function runSparkCommand(allArguments: readonly string[]): Promise<
   if (file === undefined) throw new UserCodeError(HELP)
   const scenarioPath = options.scenario && resolve(getUserWorkingDirectory(), options.scenario)
   if (scenarioPath !== undefined) checkScenarioPathIsWritable(scenarioPath)
+
+  if (isNotebookFileName(file) && given.length > 0)
+    console.error(
+      `Warning: The notebook gets ${given.join(' ')} only in sys.argv. Its jobs use the arguments in its cells.`,
+    )
 
   const read = await readProgramFile(file)
   if (read.document && detectSparkProgramLanguage(read.config.program) === 'javascript')
@@ -164,6 +181,7 @@ export async function runSparkCommand(allArguments: readonly string[]): Promise<
     parallelism: sparkExecutorNames(config).length,
     files: read.document && (await listScenarioFiles(config.input)),
     hasTerminal: true,
+    notebookJobs: isNotebookProgram(config.program) ? createNotebookJobSettings(scenarioPath) : undefined,
   }
   const reply = runWithLocalPython(request)
   const placeOf = (line: number | null) => {
@@ -179,7 +197,7 @@ export async function runSparkCommand(allArguments: readonly string[]): Promise<
     return EXIT_PROGRAM_FAILED
   }
   printActionResults(config.program, reply)
-  if (scenarioPath === undefined) return 0
+  if (scenarioPath === undefined || (reply.jobCount > 0 && hasNoRdd(reply))) return 0
   const text = catchUserCodeError(() => formatScenario(basename(file), { ...read, config }, args, reply))
   if (text instanceof UserCodeError)
     throw new UserCodeError(

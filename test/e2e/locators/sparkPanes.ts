@@ -25,6 +25,7 @@ export const programEditor = {
   code: byRole('textbox', 'Program'),
   arguments: byRole('textbox', 'Arguments'),
   run: button('Run this program'),
+  jobLinks: byRole('link', 'Step through this job in a new tab'),
   earlierDrafts: byRole('combobox', 'Your earlier drafts'),
   discard: button('Discard changes'),
   progress: (scope: Scope) => scope.locator('dialog').getByText(/\d+ tasks? finished/),

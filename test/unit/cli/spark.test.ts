@@ -76,6 +76,44 @@ guests: 40%
     rmSync(kept, { recursive: true })
   })
 
+  test('runs the mrjob jobs of a notebook, as the verb mrjob does, and no other shell command', () => {
+    const job = `%%file job.py
+import os
+from mrjob.job import MRJob
+class Job(MRJob):
+    def mapper(self, _, line): yield os.environ['KEY'], 1
+    def reducer(self, key, ones): yield key, sum(ones)`
+    const sources = [
+      'import mrjob\n%cd data\n%env KEY=lines\nname = "a b.txt"\n!touch made',
+      job,
+      '!python job.py "$name" -q',
+      '!python3 job.py -q \\\n  < "{name}" > out.tsv\nlines = !python job.py -q *.tsv\nlines',
+    ]
+    const notebookOf = (...cells: string[]) =>
+      JSON.stringify({ cells: cells.map((source) => ({ cell_type: 'code', source })) })
+    const folder = createJobFolder({
+      'a.ipynb': notebookOf(...sources),
+      'pipe.ipynb': notebookOf(job, '!python job.py data | sort'),
+      'fails.ipynb': notebookOf(job, '!python job.py data'),
+      'data/a b.txt': 'oak\nelm\n',
+    })
+    expect(runCli(folder, 'mrjob', 'a.ipynb', '--scenario', 'run.json')).toMatchObject({
+      status: 0,
+      stdout: `env: KEY=lines\n"lines"\t2\nOut[4]: ['"lines"\\t1']\n`,
+      stderr: expect.stringMatching(/No shell command runs.*!touch made/),
+    })
+    expect(existsSync(join(folder, 'data/made'))).toBe(false)
+    expect(JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')).lab).toBe('mapreduce')
+    expect(runCli(folder, 'spark', 'pipe.ipynb')).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining('contain |'),
+    })
+    expect(runCli(folder, 'spark', 'fails.ipynb')).toMatchObject({
+      status: 1,
+      stderr: expect.stringMatching(/cell 2, line 1: The job job.py failed.*KeyError/s),
+    })
+  }, 120_000)
+
   test('reads a .gz file as one partition, also from the saved scenario', () => {
     const program = "lines = sc.textFile('a.txt.gz', 4)\nprint(lines.getNumPartitions(), lines.collect())"
     const folder = createJobFolder({ 'a.py': program, 'count.py': "print(sc.textFile('big.gz').count())" })

@@ -34,7 +34,7 @@ export interface PythonJobPlan {
 }
 
 const LIBRARY_TASK_PATH = '/clusterscope/library_task.py'
-const MRJOB_FOLDER = '/clusterscope/mrjob_runtime'
+export const MRJOB_FOLDER = '/clusterscope/mrjob_runtime'
 const MRJOB_SOURCES = import.meta.glob<string>('../../../protocols/mapreduce/mrjob/runtime/**/*.py', {
   query: '?raw',
   import: 'default',
@@ -56,9 +56,13 @@ export async function planPythonJob(
     })
     return planLibraryProgram(source, input)
   }
-  const files = Object.entries(MRJOB_SOURCES).map(([path, text]) => [path.replace(/^.*\/runtime/, MRJOB_FOLDER), text])
-  await session.writeFiles(Object.fromEntries(files))
+  await writeMrjobPackage(session)
   return planMrjobProgram(runner, source, input)
+}
+
+export function writeMrjobPackage(session: PythonSession): Promise<void> {
+  const files = Object.entries(MRJOB_SOURCES).map(([path, text]) => [path.replace(/^.*\/runtime/, MRJOB_FOLDER), text])
+  return session.writeFiles(Object.fromEntries(files))
 }
 
 function planScripts(python: PythonJob, input: readonly InputFileDraft[]): PythonJobPlan {

@@ -34,6 +34,8 @@ export type PythonJobResult = {
   readonly messages: readonly string[]
   /** Whether the mapper skips the first line of a split that has no header. */
   readonly losesLines: boolean
+  /** The output files of the last step, joined. */
+  readonly outputBytes: ByteString
 } & (
   | {
       /** A scenario document with the source and the recording. */
@@ -89,7 +91,7 @@ export async function recordPythonJob(
     Object.entries(amounts).map(([name, amount]) => `Counter “${group}, ${name}”: ${formatWithSeparators(amount)}`),
   )
   const messages = [...notes, ...plan.notes, ...warnings, ...counters].flatMap((text) => text?.split('\n') ?? [])
-  const result = { messages, losesLines: headerNote !== undefined }
+  const result = { messages, losesLines: headerNote !== undefined, outputBytes: outputs.join('') }
   const { written } = runner
   try {
     if (printed.bytes > PRERECORDED_JOB_LIMITS.bytes || printed.lines > PRERECORDED_JOB_LIMITS.records)

@@ -40,7 +40,7 @@ import { type SparkProgramDraft, sparkProgramDraftStore } from './sparkProgramDr
 const HINTS = {
   javascript:
     'Create an RDD with sc.textFile or sc.parallelize. Only an action, such as collect or count, starts a job. A pair is an array: [key, value].',
-  python: `Paste a PySpark program that uses RDDs, or drop its .py or .ipynb file here. The variable sc already exists.${import.meta.env.IS_SINGLE_FILE ? '' : ' Python runs in your browser.'}`,
+  python: `Paste a PySpark program that uses RDDs, or drop its .py or .ipynb file here. A notebook can also start mrjob jobs. The variable sc already exists.${import.meta.env.IS_SINGLE_FILE ? '' : ' Python runs in your browser.'}`,
 }
 
 function hasResults(recording: PysparkRecording): boolean {
@@ -183,7 +183,11 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
             </label>
           )}
           {results && (
-            <ProgramResults program={lastProgram} results={results} scrollsIntoView={!!failure && (failure.error?.line ?? null) === null} />
+            <ProgramResults
+              program={lastProgram}
+              results={results}
+              scrollsIntoView={!!failure && (failure.error?.line ?? null) === null}
+            />
           )}
           <p className={styles.note}>
             {HINTS[language]} <UserManualLink page="spark">All operations</UserManualLink>
@@ -211,6 +215,11 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
           <p className={styles.notice} role="alert">
             The program finished, but its steps were not recorded. {failure.whyNotRecorded}
             {results && results.output === '' && !results.writtenFiles && ' To see a result, print it.'}
+          </p>
+        )}
+        {failure && !error && !failure.whyNotRecorded && (
+          <p className={styles.note} role="status">
+            The notebook finished. Its output and its jobs are below the program.
           </p>
         )}
         {isPythonMissing && <CannotRunNotice reason={PYTHON_MISSING_MESSAGE} />}

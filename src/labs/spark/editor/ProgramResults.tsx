@@ -4,6 +4,7 @@ import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { OutputFiles } from '../panes/OutputFiles.tsx'
 import { PrintedOutput } from '../panes/PrintedOutput.tsx'
 import type { PythonResults } from './checkProgram.ts'
+import { NotebookJobList } from './NotebookJobList.tsx'
 
 interface ProgramResultsProps {
   readonly program: string
@@ -15,14 +16,14 @@ interface ProgramResultsProps {
 /** The printed output, the files and the warnings of a Python program, in the editor. */
 export function ProgramResults({
   program,
-  results: { output, writtenFiles, warnings },
+  results: { output, writtenFiles, warnings, jobs = [] },
   scrollsIntoView,
 }: ProgramResultsProps) {
   const section = useRef<HTMLDivElement>(null)
   useEffect(() => {
     if (scrollsIntoView) section.current?.scrollIntoView({ block: 'center' })
   }, [scrollsIntoView])
-  if (output === '' && !writtenFiles && warnings.length === 0) return null
+  if (output === '' && !writtenFiles && warnings.length + jobs.length === 0) return null
   return (
     <div ref={section} className={styles.column}>
       {output !== '' && (
@@ -31,6 +32,7 @@ export function ProgramResults({
           <PrintedOutput text={output} />
         </>
       )}
+      {jobs.length > 0 && <NotebookJobList jobs={jobs} />}
       {writtenFiles && (
         <>
           <h3>Output files</h3>

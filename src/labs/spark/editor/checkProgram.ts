@@ -11,8 +11,7 @@ import type { SparkScenario } from '../../../protocols/spark/config.ts'
 import { SPARK_PROGRAM_LIMITS } from '../../../protocols/spark/program/limits.ts'
 import { getLineageAndNextAction } from '../../../protocols/spark/program/resultCache.ts'
 import { runWithinMainThreadWorkBudget } from '../../../protocols/spark/program/workBudget.ts'
-import { createPysparkRecording, type PysparkReply } from '../../../protocols/spark/python/pythonRequest.ts'
-import { recordedRunOf } from '../../../protocols/spark/python/recording.ts'
+import { createPysparkRecording, hasNoRdd, type PysparkReply } from '../../../protocols/spark/python/pythonRequest.ts'
 import type { PysparkRecording } from '../../../protocols/spark/python/recordingField.ts'
 import { sparkProgramOf } from '../../../protocols/spark/settings.ts'
 import type { PythonSessionOptions } from '../../../sandbox/python/pythonSession.ts'
@@ -25,6 +24,7 @@ import {
   listSparkInputFiles,
   parseProgramArguments,
 } from './programDraft.ts'
+import type { NotebookJobRun } from './runNotebookJob.ts'
 import type { SparkProgramDraft } from './sparkProgramDraftStore.ts'
 
 const asUserCodeError = (thrown: unknown): UserCodeError =>
@@ -58,9 +58,14 @@ async function findSparkProgramError(
   }
 }
 
-export type PythonResults = Pick<PysparkReply, 'output' | 'warnings' | 'writtenFiles'>
+export type PythonResults = Pick<PysparkReply, 'output' | 'warnings' | 'writtenFiles'> & {
+  readonly jobs?: readonly NotebookJobRun[]
+}
 
-/** A draft that the lab cannot step through, because it has an `error`, or for the reason in `whyNotRecorded`. */
+/**
+ * A draft that the lab cannot step through, because it has an `error`, for the reason in `whyNotRecorded`, or
+ * because it is a notebook with only mrjob jobs.
+ */
 export interface UnrecordedDraft {
   readonly error?: UserCodeError
   readonly whyNotRecorded?: string
@@ -72,8 +77,7 @@ function recordReply({ config }: SparkScenario, args: readonly string[], reply: 
   const { sourceCharacters } = SPARK_PROGRAM_LIMITS
   if (config.program.length > sourceCharacters)
     return new UserCodeError(`The program is longer than ${formatCountWithSeparators(sourceCharacters, 'character')}.`)
-  if (reply.run && recordedRunOf({ run: reply.run }).rdds?.length === 0)
-    return new UserCodeError('The program created no RDD, so Spark had nothing to do.')
+  if (hasNoRdd(reply)) return new UserCodeError('The program created no RDD, so Spark had nothing to do.')
   return catchUserCodeError(() => createPysparkRecording(config, args, reply))
 }
 
@@ -102,6 +106,7 @@ export async function runSparkDraft(
     const options = { signal: controller.signal, onProgress }
     const results = await runPysparkInBrowser(edited, draft.fileName ?? 'program.py', args, options)
     if (results.error) return { error: results.error, results }
+    if (results.jobCount > 0 && hasNoRdd(results)) return { results }
     const recording = recordReply(edited, args, results)
     if (recording instanceof UserCodeError) return { whyNotRecorded: recording.reason, results }
     const error = await findError(recording)

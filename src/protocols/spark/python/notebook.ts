@@ -6,7 +6,10 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 /** Most of a large notebook is images in its saved outputs, which are ignored. */
 export const MAX_NOTEBOOK_BYTES = 64_000_000
 
-const CELL_MARKER = /^# %% Cell (\d+)$/
+/** The first marker of a program sets the number of percent signs. A line with another number is not a marker. */
+const CELL_MARKER = /^# (%%+) Cell (\d+)$/
+
+const percentSignsOf = (line: string): string | undefined => CELL_MARKER.exec(line)?.[1]
 
 const notebookSchema = v.object({
   metadata: v.optional(
@@ -41,8 +44,13 @@ export function convertNotebookToProgram(name: string, json: string): string {
     .map(({ source }) => [source].flat().join('').replace(/\r\n?/g, '\n').trimEnd())
     .filter((source) => source !== '')
   if (sources.length === 0) throw new UserCodeError(`${name} has no code cells.`)
-  return sources.map((source, i) => `# %% Cell ${i + 1}\n${source}\n`).join('\n')
+  const taken = new Set(sources.flatMap((source) => source.split('\n').map(percentSignsOf)))
+  let signs = '%%'
+  while (taken.has(signs)) signs += '%'
+  return sources.map((source, i) => `# ${signs} Cell ${i + 1}\n${source}\n`).join('\n')
 }
+
+export const isNotebookProgram = (program: string): boolean => program.split('\n').some(percentSignsOf)
 
 interface NotebookPosition {
   readonly cell: number
@@ -55,11 +63,13 @@ interface NotebookPosition {
 export function findNotebookPosition(program: string, line: number | null): NotebookPosition | undefined {
   if (line === null) return undefined
   const lines = program.split('\n')
-  const start = lines.findLastIndex((text, i) => i < line && CELL_MARKER.test(text))
+  const signs = lines.map(percentSignsOf).find(Boolean)
+  const isMarker = (text: string) => signs !== undefined && percentSignsOf(text) === signs
+  const start = lines.findLastIndex((text, i) => i < line && isMarker(text))
   if (start < 0) return undefined
-  const end = lines.findIndex((text, i) => i > start && CELL_MARKER.test(text))
+  const end = lines.findIndex((text, i) => i > start && isMarker(text))
   return {
-    cell: Number(CELL_MARKER.exec(lines[start] as string)?.[1]),
+    cell: Number(CELL_MARKER.exec(lines[start] as string)?.[2]),
     line: line - start - 1,
     cellSource: lines.slice(start + 1, end < 0 ? undefined : end).join('\n'),
   }

@@ -6,7 +6,8 @@ import { UserCodeError } from '../../../engine/scenario/userCodeError.ts'
 import { type WRITTEN_FILE_LIMITS, writtenFilesSchema } from '../../../engine/scenario/writtenFiles.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { SparkConfig } from '../config.ts'
-import { checksumOfRecording, PYSPARK_RECORDING_LIMITS, pysparkWarningsSchema } from './recording.ts'
+import { type NotebookJobSettings, notebookJobSchema } from './notebookJobs.ts'
+import { checksumOfRecording, PYSPARK_RECORDING_LIMITS, pysparkWarningsSchema, recordedRunOf } from './recording.ts'
 import type { PysparkRecording } from './recordingField.ts'
 
 export interface PysparkRequest {
@@ -22,6 +23,7 @@ export interface PysparkRequest {
   readonly hasTerminal: boolean
   /** If present, the reply has the files that the program wrote. Python must be able to import `written_files`. */
   readonly writtenFileLimits?: typeof WRITTEN_FILE_LIMITS
+  readonly notebookJobs?: NotebookJobSettings | undefined
 }
 
 /** A program without a terminal is stopped when it has printed this much. */
@@ -53,6 +55,9 @@ const replySchema = v.object({
   /** The absolute paths of the files that `textFile` has read. */
   filesRead: v.array(v.string()),
   writtenFiles: v.nullish(writtenFilesSchema),
+  /** The number of mrjob jobs that a notebook has started. */
+  jobCount: v.number(),
+  pendingJob: v.nullable(notebookJobSchema),
   run: v.optional(v.looseObject({})),
 })
 
@@ -63,6 +68,9 @@ export function parsePysparkReply(json: string): PysparkReply {
   const { error, ...reply } = v.parse(replySchema, JSON.parse(json))
   return { ...reply, ...(error && { error: new UserCodeError(error.reason.slice(0, MAX_REASON_CHARACTERS), error) }) }
 }
+
+export const hasNoRdd = ({ run }: PysparkReply): boolean =>
+  run !== undefined && recordedRunOf({ run }).rdds?.length === 0
 
 /** Returns the value for `config.recording`. Throws a `UserCodeError` if the run exceeded a limit. */
 export function createPysparkRecording(

@@ -44,6 +44,11 @@ describe('a notebook', () => {
     [["pip install pyspark\nif True:\n    !echo it's (\nx = !ls\n(7\n% 4)"], 'Out[1]: 3\n'],
     [['"""\n!a\n%b"""'], "Out[1]: '\\n!a\\n%b'\n"],
     [['%%writefile a.txt\nx\ny', '  display(open("a.txt").read())'], "'x\\ny\\n'\n"],
+    [['6 * 7', '_ + 1', 'print(_, __, _1, Out[2])'], 'Out[1]: 42\nOut[2]: 43\n43 42 42 43\n'],
+    [['_ = 5', '1', 'print(_)'], 'Out[2]: 1\n5\n'],
+    [['text = """\n# %% Cell 2\n"""', 'len(text)'], 'Out[2]: 13\n'],
+    [['import os\nos.mkdir("a")\nd = "a"', '%cd -q $d', '%%file n\nx', 'cd -', 'os.listdir(d)'], "Out[5]: ['n']\n"],
+    [['%env SIZE=3', '%env SIZE'], "env: SIZE=3\nOut[2]: '3'\n"],
   ] as const)('with the cells %j prints %j', ([cells, output]) => {
     const reply = run(convertNotebookToProgram('a.ipynb', notebookOf(...cells)))
     expect(reply).toMatchObject({ error: undefined, output })

@@ -17,6 +17,7 @@ from pathlib import Path
 from typing import Any, Iterator, TextIO
 
 from notebook_cells import is_notebook, run_notebook
+from notebook_jobs import JobResultNeeded, NotebookJobs
 from pyspark import SparkContext
 from pyspark.application import Application
 from pyspark.hashing import stable_hash
@@ -105,7 +106,7 @@ def collecting_written_files(reply: dict[str, Any], limits: dict[str, int]) -> I
         reply['writtenFiles'] = written.collect(folder, limits)
 
 
-def execute(source: str, path: str, arguments: list[str]) -> None:
+def execute(source: str, path: str, arguments: list[str], jobs: NotebookJobs) -> None:
     program = types.ModuleType('__main__')
     # As in the pyspark shell, `sc` and `spark` already exist.
     sc = SparkContext._predefined()
@@ -116,11 +117,11 @@ def execute(source: str, path: str, arguments: list[str]) -> None:
     sys.modules['__main__'] = program
     sys.argv = [path, *arguments]
     # The runtime comes first, so that an installed PySpark cannot replace it.
-    sys.path = [RUNTIME_FOLDER, os.path.dirname(os.path.abspath(path)), *sys.path]
+    sys.path = [RUNTIME_FOLDER, *jobs.package_folders, os.path.dirname(os.path.abspath(path)), *sys.path]
     reserve = bytearray(MEMORY_RESERVE_BYTES)
     try:
         if is_notebook(source):
-            run_notebook(source, path, vars(program))
+            run_notebook(source, path, vars(program), jobs)
         else:
             exec(compile(source, path, 'exec', dont_inherit=True), vars(program))
     except SystemExit as stop:
@@ -171,6 +172,7 @@ def record(request_json: str) -> str:
     application = Application.start(recorder, request['parallelism'], files and [file['name'] for file in files])
     has_terminal = request['hasTerminal']
     output = RecordedOutput(recorder, sys.stdout if has_terminal else None, request['maxOutputCharacters'])
+    jobs = NotebookJobs(request.get('notebookJobs', {}))
     reply: dict[str, Any] = {}
     try:
         with contextlib.ExitStack() as stack:
@@ -180,13 +182,15 @@ def record(request_json: str) -> str:
                 stack.enter_context(collecting_written_files(reply, request['writtenFileLimits']))
             stack.enter_context(contextlib.redirect_stdout(output))
             stack.enter_context(contextlib.redirect_stderr(sys.stderr if has_terminal else output))
-            execute(request['source'], path, request['arguments'])
+            execute(request['source'], path, request['arguments'], jobs)
+    except JobResultNeeded:
+        pass  # The reply has the pending job.
     except (Exception, SystemExit, OutputLimitExceeded, KeyboardInterrupt) as error:
         # In the page, the time limit raises KeyboardInterrupt. In a terminal, the user has pressed Ctrl+C.
         if has_terminal and isinstance(error, KeyboardInterrupt):
             raise
         reply['error'] = describe_error(error, path)
-    reply.update(recorder.finish(), filesRead=application.files.paths_read)
+    reply.update(recorder.finish(), filesRead=application.files.paths_read, jobCount=jobs.count, pendingJob=jobs.pending)
     return json.dumps(reply)
 
 
