@@ -11,7 +11,7 @@ export interface PlatformGradebook {
   /** Undefined for a plain table of IDs and scores. */
   readonly platform: 'Moodle' | 'Canvas' | undefined
   readonly text: string
-  /** What the teacher must know before the import, such as the students who get no mark. */
+  /** Remarks for the teacher before the import, such as the students who get no mark. */
   readonly warnings: readonly string[]
 }
 
