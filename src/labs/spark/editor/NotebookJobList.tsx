@@ -3,6 +3,7 @@ import { serializeScenario } from '../../../engine/scenario/parse.ts'
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { formatShellCommand } from '../../../protocols/python/explainPythonError.ts'
 import { linkToScenario } from '../../../store/url/linkToScenario.ts'
+import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import type { NotebookJobRun } from './runNotebookJob.ts'
@@ -16,7 +17,7 @@ export function NotebookJobList({ jobs }: { readonly jobs: readonly NotebookJobR
       {jobs.map(
         ({ finished: { job }, scenario }, i) =>
           scenario && (
-            <p key={i}>
+            <p key={i} className={styles.note}>
               <code>{formatShellCommand([job.program.name, ...job.arguments])}</code>: <JobLink scenario={scenario} />
             </p>
           ),

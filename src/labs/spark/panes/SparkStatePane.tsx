@@ -45,7 +45,8 @@ export function SparkStatePane() {
   const recording = scenario?.config.recording
   const writtenFiles = recording && recordedRunOf(recording).writtenFiles
   // Python has already run, so the user need not step through the replay to see the result.
-  const showsWholeRun = recording !== undefined && frame.last === undefined
+  // From the first action's result on, the output follows the steps.
+  const showsWholeRun = recording !== undefined && driver.results.length === 0
   const output = showsWholeRun ? printedOutputOf(recording) : printedSparkOutput(driver)
   const warnings = showsWholeRun ? recordedRunOf(recording).warnings : (driver.warnings ?? [])
 
