@@ -209,3 +209,11 @@ describe('a recorded mrjob program', () => {
     expect(errorPaths(document)).toEqual(['config.job.recorded.later_jobs[0]'])
   })
 })
+
+test('the top level of a program changes the user’s files only once', (context) => {
+  requirePython(context)
+  const program = `open('starts.txt', 'a').write('x')\n${jobWith(MAPPER)['job.py']}`
+  const folder = createJobFolder({ ...TREES, 'job.py': program })
+  expect(spawnSync(process.execPath, [inject('cli'), 'mrjob', 'job.py', 'trees.txt'], { cwd: folder }).status).toBe(0)
+  expect(readFileSync(join(folder, 'starts.txt'), 'utf8')).toBe('x')
+})

@@ -95,6 +95,7 @@ class Job(MRJob):
       'a.ipynb': notebookOf(...sources),
       'pipe.ipynb': notebookOf(job, '!python job.py data | sort'),
       'fails.ipynb': notebookOf(job, '!python job.py data'),
+      'skips.ipynb': notebookOf('%cd missing\n%cd ..', job, '!python job.py -r hadoop data', 'print("end")'),
       'data/a b.txt': 'oak\nelm\n',
     })
     expect(runCli(folder, 'mrjob', 'a.ipynb', '--scenario', 'run.json')).toMatchObject({
@@ -104,6 +105,8 @@ class Job(MRJob):
     })
     expect(existsSync(join(folder, 'data/made'))).toBe(false)
     expect(JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')).lab).toBe('mapreduce')
+    expect(runCli(folder, 'spark', 'skips.ipynb')).toMatchObject({ status: 0, stdout: 'end\n' })
+    expect(existsSync(join(folder, 'job.py'))).toBe(true)
     expect(runCli(folder, 'spark', 'pipe.ipynb')).toMatchObject({
       status: 1,
       stderr: expect.stringContaining('contain |'),

@@ -3,7 +3,7 @@ import type { Scenario } from '../../../engine/scenario/scenario.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
-import { showInfoNotice } from '../../../store/notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showInfoNotice } from '../../../store/notices.ts'
 import { mainView } from '../../../store/view.ts'
 import styles from '../../../ui/code-editor/EditorDialog.module.css'
 import { useScrollToError } from '../../../ui/code-editor/editorParts.tsx'
@@ -16,7 +16,8 @@ export function showPythonJobMessages(scenario: Scenario, messages: readonly str
   const count = prerecordedJobOf((scenario as MapReduceScenario).config)?.written?.files.length
   const lines = count ? [...messages, `The Code panel lists ${formatCount(count, 'written file')}.`] : messages
   const action = count ? { label: 'Show the files', run: () => mainView.getState().showPane('Code') } : undefined
-  if (lines.length > 0) showInfoNotice('Messages from your Python job', lines, { isPersistent: true, action })
+  if (lines.length > 0)
+    showInfoNotice('Messages from your Python job', lines, { ...NOTICE_UNTIL_PAGE_CHANGES, isPersistent: true, action })
 }
 
 /** Shows the output of a job that has finished, but cannot be stepped through. */

@@ -30,7 +30,7 @@ def launch(path: str, arguments: list[str]) -> None:
     process.current = process.Process(sys.stdout.buffer, task_flags)
     # Only the command line sets this variable. The page puts the user's files into the task's folder.
     if "CLUSTERSCOPE_START_FOLDER" in os.environ:
-        process.current.enter_start_folder(os.environ["CLUSTERSCOPE_START_FOLDER"])
+        process.current.lend_files_of(os.environ["CLUSTERSCOPE_START_FOLDER"])
     sys.stdout = sys.stderr
     program = sys.modules["__main__"] = types.ModuleType("__main__")
     program.__file__ = path

@@ -15,6 +15,7 @@ from pyspark.refusals import LabError
 SUPPORTED_COMMAND = re.compile(r'%?cd\b|%(set_)?env\b|%run\b|!\s*(time +)?(python[\d.]*\s|\{sys\.executable\}|\./\S+\.py\b)')
 INTERPRETER = re.compile(r'(%run|!\s*(time +)?(python[\d.]*|\{sys\.executable\})?)\s*(-[uB]\s+)*')
 SHELL_TOKEN = re.compile(r'''(?P<operator>2>&1|2?>>?|[<|;&`]+)|#.*|(?P<word>(?:[^\s'"<>|;&`]|'[^']*'|"[^"]*")+)|\S''')
+CLUSTER_RUNNER = re.compile(r' (-r ?|--runner[ =])(hadoop|emr|dataproc|spark)\b')
 VARIABLE = re.compile(r'\$?\{([^{}]+)\}|\$(\w+)')
 
 
@@ -35,6 +36,7 @@ class NotebookCommands:
     def __init__(self, jobs: NotebookJobs) -> None:
         self._jobs = jobs
         self._previous_folder = os.getcwd()
+        self._has_missed_folder = False
 
     def run(self, command: str, is_assigned: bool) -> object:
         """A call of this method replaces the line of a command that matches SUPPORTED_COMMAND."""
@@ -47,7 +49,7 @@ class NotebookCommands:
             return self._change_folder(command, expand_variables(''.join(rest), variables))
         interpreter = INTERPRETER.match(command)
         shell = parse_shell_command(expand_variables(command[interpreter.end() :], variables)) if interpreter else None
-        if shell and shell.words and is_mrjob_program(shell.words[0]):
+        if shell and shell.words and is_mrjob_program(shell.words[0]) and not CLUSTER_RUNNER.search(' '.join(shell.words)):
             return self._run_job(shell, is_assigned)
         is_missing = shell and shell.words and shell.words[0].endswith('.py') and not os.path.exists(shell.words[0])
         skip(f'(no such file) {command}' if is_missing else command)
@@ -60,7 +62,11 @@ class NotebookCommands:
         folder = self._previous_folder if path == '-' else os.path.expanduser(path or '~')
         # Jupyter also goes on. Many notebooks change to a folder that exists only in Colab.
         if not os.path.isdir(folder):
+            self._has_missed_folder = True
             return skip(f'(no such folder) {command}')
+        # The way back from a folder that was never entered would lead out of the notebook's folder.
+        if self._has_missed_folder and (path == '-' or os.path.normpath(path).startswith('..')):
+            return skip(f'(after a skipped %cd) {command}')
         self._previous_folder = os.getcwd()
         os.chdir(folder)
 

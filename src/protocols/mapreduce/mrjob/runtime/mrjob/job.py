@@ -43,7 +43,7 @@ class MRJob(JobDefinition):
                 raise unsupported(name, advice)
 
     def __init__(self, args: list[str] | None = None) -> None:
-        process.current.enter_task_folder()
+        process.current.take_back_files()
         super().__init__(args)
 
     @property
