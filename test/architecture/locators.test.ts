@@ -12,6 +12,8 @@ const specs = readdirSync(testFolder, { recursive: true, encoding: 'utf8' })
 
 /** Texts that look like page wording but are scenario data: counted words and the name of a client. */
 const SCENARIO_DATA = [
+  'env: KEY=lines "lines" 2 "lines" 1',
+
   'be 4',
   'let 2',
   'r0: be 2, it 2; r1: let 2; r2:',

@@ -11,8 +11,12 @@ export function editAnswerDecision(
   change: { readonly points: number | undefined } | { readonly comment: string },
 ): Decisions {
   const old = decisions.answers.find(({ item, answer }) => item === group.itemId && answer === group.key)
-  // The item's points may have changed since that decision.
-  const { automatic, score } = applyAnswerDecision({ id: group.itemId, score: 0, max: group.max, reason: '' }, old)
+  const graderScore = (group.grade.automatic ?? group.grade).score
+  // The item's points or its answer key may have changed since that decision.
+  const { automatic, score } = applyAnswerDecision(
+    { id: group.itemId, score: graderScore, max: group.max, reason: '' },
+    old,
+  )
   return decideAnswer(decisions, group, {
     points: automatic && Math.min(score, group.max),
     comment: old?.comment,

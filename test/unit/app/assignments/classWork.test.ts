@@ -65,13 +65,25 @@ test('neither of two hand-ins with one ID counts until one is chosen, and a thir
 })
 
 const NONE = createDecisions('homework')
-const createGroup = (key: string, max = 2) =>
-  ({ itemId: 'a', key, text: key, max, students: [] }) as unknown as AnswerGroup
+const createGroup = (key: string, max = 2, score = 0) =>
+  ({
+    itemId: 'a',
+    key,
+    text: key,
+    max,
+    grade: { id: 'a', score, max, reason: '' },
+    students: [],
+  }) as unknown as AnswerGroup
 const decide = (points: Record<string, number>) =>
   Object.entries(points).reduce(
     (all, [key, value]) => editAnswerDecision(all, createGroup(key), { points: value }),
     NONE,
   )
+
+test('a comment does not bring back points that a corrected answer key has outranked', () => {
+  const [commented] = editAnswerDecision(decide({ x: 1 }), createGroup('x', 2, 2), { comment: 'Right' }).answers
+  expect([commented.points, commented.comment]).toEqual([undefined, 'Right'])
+})
 
 test('a comment keeps the share of the points, also after the item’s points have changed', () => {
   const commented = editAnswerDecision(decide({ x: 1 }), createGroup('x', 5), { comment: 'Why?' })
