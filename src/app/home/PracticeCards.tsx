@@ -1,8 +1,8 @@
 import { ArrowRight } from 'lucide-react'
 import { Button } from '../../ui/controls/Button.tsx'
 import { countCorrectResults, type PracticeProgress } from '../practice/practiceProgress.ts'
-import { formatProblemPath } from '../practice/practiceRoute.ts'
 import { chooseNewProblemSeed } from '../practice/practiceStore.ts'
+import { formatProblemPath } from '../practice/problemSeeds.ts'
 import styles from './HomeCards.module.css'
 import { computePracticeScores } from './practiceScores.ts'
 

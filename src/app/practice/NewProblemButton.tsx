@@ -4,8 +4,8 @@ import type { ExerciseType } from '../../problems/definition.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { navigateToPath } from '../routing/openPath.ts'
-import { formatProblemPath } from './practiceRoute.ts'
 import { chooseNewProblemSeed } from './practiceStore.ts'
+import { formatProblemPath } from './problemSeeds.ts'
 
 /** Describes a problem by its case, such as "with a combiner", by each given value and by each right answer. */
 function listFeatures({ headline, given, parts }: PracticeProblem): string[] {

@@ -18,8 +18,9 @@ import styles from './PracticePage.module.css'
 import { PracticeProblemView } from './PracticeProblemView.tsx'
 import { ProblemExercise } from './ProblemExercise.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
-import { formatProblemPath, parsePracticeRoute } from './practiceRoute.ts'
+import { parsePracticeRoute } from './practiceRoute.ts'
 import { findSeedToContinue, practiceProgressStore, usePracticeProgress } from './practiceStore.ts'
+import { formatProblemPath } from './problemSeeds.ts'
 
 const ProblemOfAssignment = lazyComponent(
   async () => (await import('../assignments/student/ProblemOfAssignment.tsx')).ProblemOfAssignment,

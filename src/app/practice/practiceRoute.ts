@@ -17,9 +17,6 @@ export type PracticeRoute =
     }
   | { readonly ok: false; readonly type?: ExerciseType; readonly title: string; readonly advice: string }
 
-/** New seeds are short, so that a class can type one from the projector. */
-const MAX_NEW_SEED = 99_999
-
 const quote = (text: string) => `“${text.length > 40 ? `${text.slice(0, 40)}…` : text}”`
 
 export function parsePracticeRoute(rest: string, types: readonly ExerciseType[]): PracticeRoute {
@@ -63,11 +60,3 @@ function parseOwnProblemRoute(type: ExerciseType, encoded: string): PracticeRout
 
 /** Returns the part of a URL that takes the place of the seed. */
 export const formatOwnProblemSegment = (own: OwnProblem): string => `given/${encodeURIComponent(JSON.stringify(own))}`
-
-export const formatProblemPath = (typeId: string, seed: number): string => `/practice/${typeId}/${seed}`
-
-export function chooseUnusedSeed(isUsed: (seed: number) => boolean): number {
-  let seed = 1 + Math.floor(Math.random() * MAX_NEW_SEED)
-  while (isUsed(seed)) seed++
-  return seed
-}

@@ -11,7 +11,7 @@ import {
   parsePracticeProgress,
   withMockExamProgress,
 } from './practiceProgress.ts'
-import { chooseUnusedSeed } from './practiceRoute.ts'
+import { chooseUnusedSeed } from './problemSeeds.ts'
 
 export const practiceProgressStore = createProgressStore('practice', parsePracticeProgress)
 
