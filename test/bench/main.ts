@@ -7,8 +7,10 @@
  * machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, bugs, problems, grade,
- * spark, operations, wordcount, streaming, trace, page, phone, live, drag, search, slides. By default, all parts run. The
- * last six need `npm run build`. `slides --pdf FILE` measures your own PDF.
+ * spark, operations, wordcount, streaming, trace, page, phone, live, drag, search, slides, waits. By default, all parts
+ * run. The last seven need `npm run build`, and `waits` also needs `npm run build:lib`. `slides --pdf FILE` measures your
+ * own PDF. `--baseline FOLDER` compares `phone` and `waits` with another built checkout, and `--only PATTERN` selects
+ * waits by name.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -44,6 +46,7 @@ import { benchmarkSparkPageRank } from './spark.ts'
 import { benchmarkAgainstSpin } from './spin.ts'
 import { measureStreaming } from './streaming.ts'
 import { compareTraceWithRun } from './trace.ts'
+import { benchmarkWaits } from './waits/main.ts'
 import { measureCounting } from './wordcount.ts'
 
 const SIZES = [1e3, 1e4, 1e5, 1e6] as const
@@ -359,9 +362,15 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   drag: () => benchmarkKeyDrag(note),
   search: () => benchmarkSearch(note),
   slides: () => benchmarkOwnSlides(note, values.pdf),
+  waits: () => benchmarkWaits(note, values.baseline, values.only),
 }
 const { values, positionals } = parseArgs({
-  options: { json: { type: 'string' }, baseline: { type: 'string' }, pdf: { type: 'string' } },
+  options: {
+    json: { type: 'string' },
+    baseline: { type: 'string' },
+    pdf: { type: 'string' },
+    only: { type: 'string' },
+  },
   allowPositionals: true,
 })
 for (const name of positionals.length > 0 ? positionals : Object.keys(parts)) {

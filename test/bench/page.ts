@@ -90,7 +90,8 @@ export const PHONE_CPU_SLOWDOWN = 4
 
 /** Serves a built site for the duration of `visit`. */
 export async function withServedSite(folder: string, visit: (url: string) => Promise<void>): Promise<void> {
-  if (!existsSync(join(folder, 'sw.js'))) throw new Error(`${folder} is not a built site. Run npm run build first.`)
+  if (!existsSync(join(folder, 'index.html')))
+    throw new Error(`${folder} is not a built site. Run npm run build first.`)
   const handleRequest = createStaticFileHandler(folder)
   const server = createServer(handleRequest).listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -1,3 +1,4 @@
+import { join } from 'node:path'
 import type { Browser } from '@playwright/test'
 import { quantile, sum } from 'd3-array'
 import { median } from './measure.ts'
@@ -76,13 +77,13 @@ async function compareSites(note: Note, browser: Browser, sites: readonly string
  * Targets: a press is painted within 100 ms, a lesson plays at 55 frames per second, and the first figure appears
  * within 3 s.
  *
- * @param baseline the folder of another built site.
+ * @param baseline a built checkout of another version.
  */
 export function benchmarkPhone(note: Note, baseline: string | undefined): Promise<void> {
   console.log('\nThe core lessons on a phone, with the CPU slowed four times')
   return withBuiltPage((browser, site) =>
     baseline === undefined
       ? compareSites(note, browser, [site])
-      : withServedSite(baseline, (other) => compareSites(note, browser, [site, other])),
+      : withServedSite(join(baseline, 'dist'), (other) => compareSites(note, browser, [site, other])),
   )
 }
