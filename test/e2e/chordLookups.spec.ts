@@ -19,6 +19,7 @@ import {
   waitForPaint,
 } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
+import { findPointOnRing } from './support/ringPoints.ts'
 import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep } from './support/stepping.ts'
@@ -245,18 +246,6 @@ test('parameters are in Settings, and the header does not overflow at 1200 px', 
     await expect(page.locator('main')).not.toHaveAttribute('data-steps', '5')
   })
 })
-
-/** Returns the position of an identifier on a ring of 64 identifiers that is drawn to scale. */
-const findPointOnRing = (page: Page, id: number) =>
-  chord.ringTrack(page).evaluate(
-    (ring: SVGCircleElement, angle): [number, number] => {
-      const [x, y, radius] = [ring.cx.baseVal.value, ring.cy.baseVal.value, ring.r.baseVal.value]
-      const point = new DOMPoint(x + radius * Math.sin(angle), y - radius * Math.cos(angle))
-      const onScreen = point.matrixTransform(ring.getScreenCTM() ?? undefined)
-      return [onScreen.x, onScreen.y]
-    },
-    (2 * Math.PI * id) / 64,
-  )
 
 test('a student adds a node, drags the key, crashes a node and looks up from another, without typing', async ({
   page,

@@ -1,11 +1,12 @@
 import { writeFileSync } from 'node:fs'
 import { expect, openAsUser, setPreferences, test } from '../e2e/support/fixtures.ts'
 import { modelOf } from '../e2e/support/model.ts'
-import { animatedWebp, type WebpFrame } from '../support/webp.ts'
+import { animatedWebp } from '../support/webp.ts'
 import { drawCallouts } from './manual/callouts.ts'
-import { encodeChanges, encodeStill } from './manual/encode.ts'
+import { encodeStill, recordFrames } from './manual/encode.ts'
 import { GUIDE_PICTURES } from './manual/guidePictures.ts'
 import { writeLegend } from './manual/legends.ts'
+import { playWithRing } from './manual/playWithRing.ts'
 import { README_PICTURES } from './manual/readmePictures.ts'
 import { TOPIC_PICTURES } from './manual/topicPictures.ts'
 import { TUTORIAL_PICTURES } from './manual/tutorialPictures.ts'
@@ -40,6 +41,15 @@ for (const { name, show, callouts, crop } of [
   })
 }
 
+test('play.webp', async ({ page, context }) => {
+  const size = { width: 1200, height: 720 }
+  await page.setViewportSize(size)
+  const { frames, addFrame } = recordFrames(page, await context.newPage())
+  await page.bringToFront()
+  await playWithRing(page, addFrame)
+  writeFileSync(imagePath('play'), animatedWebp(size.width, size.height, frames))
+})
+
 test.describe('with motion', () => {
   test.use({ contextOptions: { reducedMotion: 'no-preference' } })
 
@@ -53,14 +63,7 @@ test.describe('with motion', () => {
     await openAsUser(page, '#/chord/chord-join-50/0/x/key-steps')
     // With a stopped clock, the frames are evenly spaced however long a screenshot takes.
     await page.clock.pauseAt(await page.evaluate(() => Date.now() + 60_000))
-    const frames: WebpFrame[] = []
-    let previous = Buffer.alloc(0)
-    const addFrame = async (duration_ms: number) => {
-      const png = await page.screenshot({ animations: 'disabled' })
-      if (png.equals(previous)) frames.push({ ...frames.pop(), duration_ms })
-      else frames.push({ ...(await encodeChanges(encoder, png)), duration_ms })
-      previous = png
-    }
+    const { frames, addFrame } = recordFrames(page, encoder)
     await addFrame(reading_ms)
     for (const { step } of (await modelOf('chord-join-50')).keySteps.slice(1)) {
       await page.keyboard.press('ArrowRight')

@@ -9,8 +9,18 @@ export async function encodeStill(encoder: Page, png: Buffer): Promise<Buffer> {
   return (await encode(encoder, png, false)).picture
 }
 
-/** Encodes only the pixels that differ from the previous screenshot given to the same `encoder` page. */
-export const encodeChanges = (encoder: Page, png: Buffer) => encode(encoder, png, true)
+/** Collects screenshots as the frames of an animation. A frame has only the pixels that differ from the previous frame. */
+export function recordFrames(page: Page, encoder: Page) {
+  const frames: WebpFrame[] = []
+  let previous = Buffer.alloc(0)
+  const addFrame = async (duration_ms: number) => {
+    const png = await page.screenshot({ animations: 'disabled' })
+    if (png.equals(previous)) frames.push({ ...frames.pop(), duration_ms })
+    else frames.push({ ...(await encode(encoder, png, true)), duration_ms })
+    previous = png
+  }
+  return { frames, addFrame }
+}
 
 async function encode(encoder: Page, png: Buffer, onlyChanges: boolean): Promise<Omit<WebpFrame, 'duration_ms'>> {
   const { base64, ...bounds } = await encoder.evaluate(

@@ -85,7 +85,7 @@ export const GUIDE_PICTURES: readonly Picture[] = [
         target: common.settings,
         side: 'right',
         legend:
-          'The **header** has the menus that open a lecture, a topic or a scenario. It also has Settings, Predict, Share and Present.',
+          'The **header** opens topics, lessons and the Teach page. It also has Settings, the search box, Share and Present.',
       },
       {
         target: common.narration,

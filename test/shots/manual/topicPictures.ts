@@ -85,7 +85,7 @@ export const TOPIC_PICTURES: readonly Picture[] = [
       },
       {
         target: inFigure('[data-node="MPI"]'),
-        side: 'below',
+        side: 'left',
         legend:
           'The master compares the dominant shares: Hadoop has 20% and MPI has 0%. The framework with the lowest share gets the next offer.',
       },
@@ -105,33 +105,32 @@ export const TOPIC_PICTURES: readonly Picture[] = [
   },
   {
     name: 'mapreduce',
-    show: (page) => openKeyStep(page, '#/mapreduce/mapreduce-word-count', 8),
+    show: (page) => openKeyStep(page, '#/mapreduce/mapreduce-word-count', 7),
     callouts: [
       {
-        target: inFigure('[data-split="1"] [data-key] >> nth=-1'),
-        side: 'below',
-        legend: 'The text is divided into four input splits, so four map tasks can run in parallel.',
+        target: inFigure('[data-split="3"] [data-key] >> nth=-1'),
+        side: 'right',
+        legend: 'The text is divided into four input splits. Each map task runs on a worker that stores its split.',
       },
       {
-        target: inFigure('[data-phase] >> nth=1'),
-        side: 'above',
+        target: inFigure('[data-phase] >> nth=1 >> text=Map'),
+        side: 'right',
         legend: 'Each map task emits the pair (word, 1) for every word of its split.',
       },
       {
-        target: inFigure('[data-phase] >> nth=2'),
-        side: 'above',
+        target: inFigure('[data-phase] >> nth=2 >> text=Combine'),
+        side: 'right',
         legend: 'A combiner adds up the counts within one map task, so fewer pairs cross the network.',
       },
       {
         target: inFigure('[data-phase] >> nth=3'),
-        side: 'above',
+        side: 'below',
         legend: 'The shuffle brings all pairs with the same word to the same reducer.',
       },
       {
         target: inFigure('[data-phase] >> nth=4'),
         side: 'above',
-        legend:
-          'Each reducer sums the counts of its words and writes one output file. Here reducer 2 finds that "rose" occurs 4 times.',
+        legend: 'The reduce calls wait at the barrier until their lists are complete. Then they sum each list.',
       },
     ],
   },

@@ -4,7 +4,8 @@ import type { Page } from '@playwright/test'
 import { chord, dht } from '../../e2e/locators/chord.ts'
 import { common } from '../../e2e/locators/common.ts'
 import { topicPage } from '../../e2e/locators/topics.ts'
-import { expect, open, showInvariants } from '../../e2e/support/fixtures.ts'
+import { expect, open, openAsUser, showInvariants } from '../../e2e/support/fixtures.ts'
+import { findPointOnRing } from '../../e2e/support/ringPoints.ts'
 import { goToEnd } from './navigation.ts'
 import type { Picture } from './picture.ts'
 
@@ -42,6 +43,20 @@ async function openShareMenu(page: Page) {
   await expect(page.getByRole('menu')).toBeVisible()
 }
 
+async function buildRing(page: Page) {
+  await openAsUser(page, '#/chord/chord-build')
+  await expect(page.locator('main')).toContainText('finds key 33')
+  await page.mouse.click(...(await findPointOnRing(page, 52)))
+  await expect(common.narration(page)).toContainText('has joined')
+  await page.mouse.move(...(await findPointOnRing(page, 33)))
+  await page.mouse.down()
+  await page.mouse.move(...(await findPointOnRing(page, 47)), { steps: 3 })
+  await page.mouse.up()
+  await expect(page.locator('main')).toContainText('finds key 47 at node 52')
+  await dht.node(page, 52).click()
+  await expect(common.crashButton(page)).toBeVisible()
+}
+
 async function openTopicPage(page: Page) {
   await open(page, '#/topics/chord')
   await expect(topicPage.lessons(page).locator('> svg:empty')).toHaveCount(0)
@@ -53,5 +68,6 @@ export const TUTORIAL_PICTURES: readonly Picture[] = [
   { name: 'tutorial-3', show: dropNotify },
   { name: 'tutorial-4', show: repairRing },
   { name: 'tutorial-5', show: openShareMenu },
-  { name: 'tutorial-6', show: openTopicPage },
+  { name: 'tutorial-6', show: buildRing },
+  { name: 'tutorial-7', show: openTopicPage },
 ]
