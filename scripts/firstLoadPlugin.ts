@@ -1,13 +1,7 @@
 import { build, type Plugin, type Rolldown } from 'vite'
 import { type RouteFiles, STILL_PICTURES_FOLDER } from '../src/app/first-load/routeFiles.ts'
-import { toModulePath } from './modulePath.ts'
+import { ENTRY_MODULE, findChunksWithModules, HOME_MODULES, modulesOfLab, RUN_MODULES } from './routeModules.ts'
 import { renderThumbnailsOnce } from './thumbnailsPlugin.ts'
-
-/** The modules that the app imports on demand before it can show a route. */
-const HOME_MODULES = /\/app\/home\/HomePage\.tsx$/
-const RUN_MODULES =
-  /\/app\/(run-page\/LabRunPage\.tsx|routing\/showLinkTarget\.ts|header\/menuItems\.tsx)$|virtual:scenario-titles$/
-const modulesOfLab = (id: string) => new RegExp(`/src/(labs/${id}/(views|contents)|narration/${id}/protocol)\\.ts$`)
 
 /** A Vite plugin that adds the script src/app/first-load/main.ts to the page, with the files that it refers to. */
 export function firstLoadPlugin(): Plugin {
@@ -39,11 +33,7 @@ function listRouteFiles(
   const files: string[] = []
   /** Returns the indexes of the matching chunks and of everything that they import, except the `known` files. */
   function collect(modules: RegExp, known: readonly number[] = []): number[] {
-    const matching = chunks.filter(({ moduleIds, facadeModuleId }) =>
-      [facadeModuleId ?? '', ...moduleIds].some((id) => modules.test(toModulePath(id))),
-    )
-    if (matching.length === 0) throw new Error(`No module matches ${modules}`)
-    const needed = new Set(matching.map(({ fileName }) => fileName))
+    const needed = new Set(findChunksWithModules(chunks, modules).map(({ fileName }) => fileName))
     for (const name of needed) {
       const file = bundle[name]
       if (file?.type !== 'chunk') continue
@@ -52,7 +42,7 @@ function listRouteFiles(
     const indexes = [...needed].map((name) => (files.includes(name) ? files.indexOf(name) : files.push(name) - 1))
     return indexes.filter((index) => !known.includes(index))
   }
-  const entry = collect(/\/src\/app\/main\.tsx$/)
+  const entry = collect(ENTRY_MODULE)
   const run = collect(RUN_MODULES, entry)
   const labs = Object.entries(firstScenarios).map(([id, firstScenario]) => [
     id,

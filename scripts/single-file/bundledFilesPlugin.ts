@@ -2,6 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs'
 import type { Plugin } from 'vite'
 
 const MODULE_ID = 'virtual:bundled-files'
+/** Vite would parse a module whose id ends with `.json` as JSON. */
+const EXTENSION = '.js'
 
 /** The folders in `public` whose files the app fetches. */
 const FOLDERS = ['scenarios', 'lectures', 'texts']
@@ -25,15 +27,22 @@ export const bundleAssignments = (): Record<string, string> =>
       .map((path) => [path, readFile(path)]),
   )
 
-/** A Vite plugin that provides the site's data files as a module, because a page from the disk cannot fetch files. */
+/**
+ * A Vite plugin that provides the site's data files as modules, because a page from the disk cannot fetch files. Each
+ * file is a module of its own, so that a page unpacks only the files that it reads.
+ */
 export function bundledFilesPlugin(): Plugin {
   return {
     name: 'bundled-files',
-    resolveId: (id) => (id === MODULE_ID ? `\0${id}` : undefined),
+    resolveId: (id) => (id.startsWith(MODULE_ID) ? `\0${id}${EXTENSION}` : undefined),
     load(id) {
-      if (id !== `\0${MODULE_ID}`) return undefined
-      const paths = listPaths().filter((path) => !isAssignment(path))
-      return `export default new Map(${JSON.stringify(paths.map((path) => [path, readFile(path)]))})`
+      if (!id.startsWith(`\0${MODULE_ID}`)) return undefined
+      const path = id.slice(`\0${MODULE_ID}/`.length, -EXTENSION.length)
+      if (path !== '') return `export default ${JSON.stringify(readFile(path))}`
+      const entries = listPaths()
+        .filter((path) => !isAssignment(path))
+        .map((path) => `['${path}', () => import('${MODULE_ID}/${path}')]`)
+      return `export default new Map([${entries.join()}])`
     },
   }
 }

@@ -9,7 +9,8 @@ const NEW_WORKER = /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{ type
 const workerNameOf = (importer: string, path: string): string =>
   toModulePath(relative('.', resolve(dirname(importer), path)))
 
-function listWorkerNames(): string[] {
+/** A worker's name is the path of its entry module. */
+export function listWorkerNames(): string[] {
   return readdirSync('src', { recursive: true, encoding: 'utf8' })
     .filter((path) => /\.tsx?$/.test(path))
     .map((path) => join('src', path))
@@ -20,7 +21,7 @@ function listWorkerNames(): string[] {
 }
 
 /**
- * A Vite plugin that starts every worker from the app's own script, so that the protocols are bundled only once. The
+ * A Vite plugin that starts every worker from the app's own chunks, so that the protocols are bundled only once. The
  * worker's name selects its entry module.
  */
 export function bundledWorkersPlugin(): Plugin {

@@ -1,5 +1,5 @@
-import { gunzipSync } from 'node:zlib'
 import { type Page, test } from '@playwright/test'
+import { PACK_SEPARATOR, unpack } from '../../src/app/standalone/packedChunks.ts'
 import { installPythonModule, runPythonInPage } from '../support/pythonInPage.ts'
 import { pythonFailures } from './locators/python.ts'
 import { expect, waitUntilReady } from './support/fixtures.ts'
@@ -53,5 +53,7 @@ test('a failed Python run ends with a message, and the next run works', async ({
 test('the license file lists Pyodide, and the single file does not contain it', async ({ request }) => {
   expect(await (await request.get('./licenses.txt')).text()).toMatch(/^## pyodide/m)
   const [, app = ''] = /id="app"[^>]*>([^<]+)/.exec(await (await request.get('./clusterscope.html')).text()) ?? []
-  expect(/loadPyodide|sandbox\.html/.test(gunzipSync(Buffer.from(app, 'base64')).toString())).toBe(false)
+  const code = app.split(PACK_SEPARATOR).map(unpack).join()
+  expect(code).toContain('createRoot')
+  expect(/loadPyodide|sandbox\.html/.test(code)).toBe(false)
 })

@@ -1,13 +1,7 @@
-/** The app's script element. The browser provides it only while the script starts. */
-const appScript = globalThis.document?.currentScript
+import type { LoaderGlobals } from './packedChunks.ts'
 
-let scriptUrl: string | undefined
-
-/** Starts the single file's script as a worker. The build replaces each `new Worker` with a call of this function. */
+/** Starts a worker from the single file's chunks. The build replaces each `new Worker` with a call of this function. */
 export function startBundledWorker(name: string): Worker {
-  // Inside a worker, the location is already the URL of the script.
-  scriptUrl ??= appScript
-    ? URL.createObjectURL(new Blob([appScript.textContent], { type: 'text/javascript' }))
-    : location.href
-  return new Worker(scriptUrl, { name })
+  // A worker has no loader, but its own script includes the workers that it can start.
+  return new Worker((globalThis as LoaderGlobals).getWorkerScriptUrl?.(name) ?? location.href, { name })
 }

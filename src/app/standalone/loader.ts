@@ -1,5 +1,6 @@
 // The first script of the single file. It precedes the large parts, so it also runs if the file is cut off.
 import { parseManualFragment } from './bundledManual.ts'
+import { startPackedApp, unpack } from './packedChunks.ts'
 import { showManual } from './showManual.ts'
 
 const isManualUrl = () => parseManualFragment(location.hash) !== undefined
@@ -12,31 +13,25 @@ function reloadBetweenAppAndManual(event: Event): void {
   if (event.type === 'hashchange') location.reload()
 }
 
-async function unpack(id: 'app' | 'manual'): Promise<string> {
-  const response = await fetch(`data:application/gzip;base64,${document.getElementById(id)?.textContent}`)
-  return new Response(response.body?.pipeThrough(new DecompressionStream('gzip'))).text()
-}
-
 function showFailure(message: string): void {
   const paragraph = Object.assign(document.createElement('p'), { id: 'startup', role: 'alert', textContent: message })
   document.body.replaceChildren(paragraph)
 }
 
-async function start(): Promise<void> {
+const showStartFailure = (): void =>
+  showFailure('Clusterscope could not start. Download the file again, or use a newer browser.')
+
+function start(): void {
   if (document.getElementById('end') === null)
     return showFailure('This file is incomplete, so Clusterscope cannot start. Download the file again.')
-  if (isManual && !document.getElementById('manual')?.textContent)
-    return showFailure('An exported run does not include the manual.')
-  if (isManual) return showManual(JSON.parse(await unpack('manual')))
-  // The page's Content Security Policy allows the unpacked app by its hash.
-  const script = Object.assign(document.createElement('script'), { textContent: await unpack('app') })
-  document.body.append(script)
-  // Otherwise, a copy from the browser's “Save page” would start the app twice.
-  script.remove()
+  const part = document.getElementById(isManual ? 'manual' : 'app')?.textContent ?? ''
+  if (!isManual) startPackedApp(part)
+  else if (part === '') showFailure('An exported run does not include the manual.')
+  else showManual(JSON.parse(unpack(part)))
 }
 
 addEventListener('popstate', reloadBetweenAppAndManual)
 addEventListener('hashchange', reloadBetweenAppAndManual)
-addEventListener('DOMContentLoaded', () => {
-  start().catch(() => showFailure('Clusterscope could not start. Download the file again, or use a newer browser.'))
-})
+addEventListener('DOMContentLoaded', start)
+// After the start, the app reports its errors itself.
+addEventListener('error', () => document.getElementById('startup') && showStartFailure())

@@ -1,21 +1,15 @@
-// The entry of the single file. The same script runs the app, an exported run and every worker.
-import workers from 'virtual:bundled-workers'
+// The entry of the single file's page, which shows the app or an exported run.
 import '../styles/tokens.css'
 import '../styles/base.css'
 import './startup.css'
-import './bundledWorker.ts'
 import { openManualLinksInNewTabs } from './openManualLinksInNewTabs.ts'
 import { adaptToRestrictedFrame } from './restrictedFrame.ts'
 import { serveBundledFiles } from './serveBundledFiles.ts'
 import { readContent, readStartPath } from './singleFileHtml.ts'
 
-function start(): Promise<unknown> | undefined {
-  if (typeof document === 'undefined') return workers[self.name]?.()
-  adaptToRestrictedFrame()
-  openManualLinksInNewTabs()
-  document.documentElement.dataset.startPath = readStartPath() ?? ''
-  return readContent('run') === undefined ? import('../main.tsx') : import('./showExportedRun.tsx')
-}
-
 serveBundledFiles()
-start()?.catch(reportError)
+adaptToRestrictedFrame()
+openManualLinksInNewTabs()
+document.documentElement.dataset.startPath = readStartPath() ?? ''
+const started = readContent('run') === undefined ? import('../main.tsx') : import('./showExportedRun.tsx')
+started.catch(reportError)

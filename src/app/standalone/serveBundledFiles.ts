@@ -9,7 +9,7 @@ export function serveBundledFiles(): void {
     if (url.startsWith('data:')) return fetchDataUrl(url)
     const { default: files } = await import('virtual:bundled-files')
     const path = url.split('/').slice(-2).join('/')
-    const text = files.get(path) ?? readAssignmentFiles()[path]
+    const text = (await files.get(path)?.())?.default ?? readAssignmentFiles()[path]
     return new Response(text, { status: text === undefined ? 404 : 200 })
   }
 }

@@ -1,4 +1,5 @@
 import { type BundledManual, parseManualFragment } from './bundledManual.ts'
+import { readLicenses } from './singleFileHtml.ts'
 
 const createElement = (tag: string, textContent: string) => Object.assign(document.createElement(tag), { textContent })
 
@@ -24,7 +25,7 @@ async function scrollToPosition(anchor: HTMLElement | null): Promise<void> {
 /** Shows the page of the manual that the URL names, instead of the app, and follows the links between pages. */
 export function showManual(manual: BundledManual): void {
   const pages = new Map(manual.pages)
-  const licenses = document.getElementById('licenses')?.textContent ?? ''
+  const licenses = readLicenses()
   let shownPage: string | undefined
 
   function showPage(): void {

@@ -7,15 +7,15 @@ export const SINGLE_FILE_NAME = 'clusterscope.html'
 /** The name in URL paths of the lecture or assignment inside the single file. */
 export const FILE_LECTURE_NAME = 'lecture/~file'
 
-/** The parts of the single file that the build creates. Each is safe to insert into the page as it is. */
+/** The parts of the single file that the build creates. Each but the licenses is safe to insert as it is. */
 interface SingleFileParts {
   readonly policy: string
   /** A data URL. */
   readonly icon: string
   readonly style: string
-  /** The app's script, compressed with gzip and encoded as Base64. */
+  /** The app's code and data files, in packs that are each compressed with gzip and encoded as Base64. */
   readonly app: string
-  /** The manual as JSON, packed like the app. It is separate so that the app and its workers need not read it. */
+  /** The manual as JSON, in one such pack. An exported run leaves it out. */
   readonly manual: string
   /** JSON with the teacher's files of the prepared assignments, by their path. A students' file has none. */
   readonly assignments: string
@@ -27,6 +27,10 @@ interface SingleFileParts {
 /** A file opens on the content that it holds. The kind is the id of the element that holds the content. */
 type ContentKind = 'run' | 'lecture' | 'pdfs' | 'start-path'
 
+const toAsciiHtml = (text: string): string =>
+  escapeHtml(text).replace(/\P{ASCII}/gu, (character) => `&#${character.codePointAt(0)};`)
+
+/** The result is ASCII. After one wider character, Chromium decodes and parses the file in twice the time. */
 export const formatSingleFileHtml = ({
   policy,
   icon,
@@ -51,8 +55,8 @@ export const formatSingleFileHtml = ({
 </head>
 <body>
 <noscript>Clusterscope runs its simulations in the browser and needs JavaScript.</noscript>
-<div id="root"><p id="startup" role="status">Loading Clusterscope…</p></div>
-<script id="licenses" type="text/plain">${licenses}</script>
+<div id="root"><p id="startup" role="status">Loading Clusterscope&hellip;</p></div>
+<template id="licenses">${toAsciiHtml(licenses)}</template>
 <script id="app" type="application/gzip">${app}</script>
 <script id="manual" type="application/gzip">${manual}</script>
 <script id="assignments" type="text/plain">${assignments}</script>
@@ -63,6 +67,9 @@ export const formatSingleFileHtml = ({
 
 const textOf = (id: string): string => document.getElementById(id)?.textContent ?? ''
 const attributeOf = (id: string, name: string): string => document.getElementById(id)?.getAttribute(name) ?? ''
+
+export const readLicenses = (): string =>
+  document.querySelector<HTMLTemplateElement>('#licenses')?.content.textContent ?? ''
 
 /** Returns the single file without content. A page from the disk cannot fetch itself, so it copies its own parts. */
 export async function loadSingleFileHtml(): Promise<string> {
@@ -75,7 +82,7 @@ export async function loadSingleFileHtml(): Promise<string> {
       manual: textOf('manual'),
       assignments: textOf('assignments'),
       loader: textOf('loader'),
-      licenses: textOf('licenses'),
+      licenses: readLicenses(),
     })
   const response = await fetch(SINGLE_FILE_NAME).catch(() => undefined)
   if (!response?.ok) throw new Error('the app could not be loaded. Check your connection, then try again.')

@@ -5,7 +5,7 @@ declare module 'virtual:bundled-workers' {
 }
 
 declare module 'virtual:bundled-files' {
-  /** The text of each data file, by its path in the site. */
-  const files: ReadonlyMap<string, string>
+  /** Loads the text of each data file, by its path in the site. */
+  const files: ReadonlyMap<string, () => Promise<{ default: string }>>
   export default files
 }
