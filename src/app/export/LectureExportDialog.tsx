@@ -12,7 +12,7 @@ import { createSlideAndHandoutFormats, type ExportFormat, keepSpeakerNotesIf, na
 import { useLectureToExport } from './openLectureExport.ts'
 import { createQuizChoice } from './quizOfLecture.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
-import { rasterizeForSlide } from './stageImage.ts'
+import { withSlideRasterizer } from './withSlideRasterizer.ts'
 
 /** A dialog that exports the lecture that was passed to `openLectureExport`. */
 export function LectureExportDialog(): ReactElement {
@@ -33,7 +33,7 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
   const { title } = lecture
   const documents = createSlideAndHandoutFormats(
     title,
-    (progress, target) => captureLecture(lecture, rasterizeForSlide, progress, target),
+    (progress, target) => withSlideRasterizer((rasterize) => captureLecture(lecture, rasterize, progress, target)),
     hasNotes,
   )
   const html: ExportFormat = {

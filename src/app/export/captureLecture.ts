@@ -19,10 +19,13 @@ import type { SvgImage } from './stageImage.ts'
 /** The parts of a slide that can differ between a question and its answer. */
 type SlideBody = Omit<ExportedScreen<SvgImage>, 'topic' | 'question' | 'notes'>
 
+/** Pictures are converted while the next screens are drawn. Each needs about 10 MB until then. */
+const MAX_PENDING_PICTURES = 6
+
 /**
  * Captures every screen of a lecture, and adds the answers that have no screen.
  *
- * @param convert turns each picture into the form that the file needs, so that few large SVG images are in memory.
+ * @param convert turns each picture into the form that the file needs.
  */
 export async function captureLecture<Picture>(
   lecture: LectureDocument,
@@ -32,16 +35,28 @@ export async function captureLecture<Picture>(
 ): Promise<ExportedScreen<Picture>[]> {
   const screens = listLectureScreens(lecture)
   if (screens.length === 0) throw new Error('this lecture has no screens. Add a stop, or include an optional stop.')
-  const exported: ExportedScreen<Picture>[] = []
+  const exported: Promise<ExportedScreen<Picture>>[] = []
+  const convertScreen = async ({ picture, ...screen }: ExportedScreen<SvgImage>) => ({
+    ...screen,
+    ...(lecture.formulas && { hasFormulas: true }),
+    picture: picture && (await convert(picture)),
+  })
+  const add = (screen: ExportedScreen<SvgImage>) => {
+    const converting = convertScreen(screen)
+    // A failure is reported when its turn comes.
+    converting.catch(() => undefined)
+    exported.push(converting)
+  }
   const frame = openScreenCaptureIframe()
   try {
     for (const [i, screen] of screens.entries()) {
       await progress.report(i / screens.length)
+      await progress.unlessCanceled(Promise.resolve(exported.at(-MAX_PENDING_PICTURES)))
       const topic = formatLectureBreadcrumb(lecture, screen)
       const keyStep = findKeyStepOfScreen(lecture, screen)
       if (keyStep === undefined) {
         const { title = '', summary } = lecture.sections[screen.section] ?? {}
-        exported.push({ topic, headline: title, summary })
+        add({ topic, headline: title, summary })
         continue
       }
       const { question } = keyStep
@@ -49,19 +64,13 @@ export async function captureLecture<Picture>(
       const slides = captureSlides(lecture, screen, keyStep, target, frame.capture).catch((error: Error) => {
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       })
-      for (const { picture, ...slide } of await progress.unlessCanceled(slides))
-        exported.push({
-          ...slide,
-          topic: slide.isAddedAnswer ? `${topic} · Answer` : topic,
-          question,
-          notes,
-          picture: picture && (await convert(picture)),
-        })
+      for (const slide of await progress.unlessCanceled(slides))
+        add({ ...slide, topic: slide.isAddedAnswer ? `${topic} · Answer` : topic, question, notes })
     }
   } finally {
     frame.close()
   }
-  return lecture.formulas ? exported.map((screen) => ({ ...screen, hasFormulas: true })) : exported
+  return progress.unlessCanceled(Promise.all(exported))
 }
 
 /** A long explanation or model answer continues on the parts after its question. */

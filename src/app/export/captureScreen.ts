@@ -4,7 +4,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
 import { getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
 import { usePageBox } from '../../ui/page/pageBox.ts'
-import { finishAnimations, unionOfRects } from '../shell/dom.ts'
+import { finishAnimations, unionOfRects, whenPainted } from '../shell/dom.ts'
 import { NOT_EXPORTED_SELECTOR } from './domToSvg.ts'
 import type { TextRange } from './exportedScreen.ts'
 import { captureAreaImage, type SvgImage } from './stageImage.ts'
@@ -46,13 +46,6 @@ const FRAME_SELECTOR = '[data-topic-line], [data-presenter-footer]'
 /** Shapes at the edge of a figure extend beyond its box by up to this many pixels. */
 const MARGIN_px = 12
 
-/** Resolves after the next paint. A background tab is never painted, so a timeout is the fallback. */
-export const waitForPaint = (): Promise<void> =>
-  new Promise((resolve) => {
-    requestAnimationFrame(() => requestAnimationFrame(() => resolve()))
-    setTimeout(resolve, 300)
-  })
-
 /** Runs `capture` in presenter mode and the light theme, and then restores the user's mode and theme. */
 export async function withLightThemeAndPresenterMode<Result>(capture: () => Promise<Result>): Promise<Result> {
   const root = document.documentElement
@@ -62,9 +55,8 @@ export async function withLightThemeAndPresenterMode<Result>(capture: () => Prom
   usePageBox.setState({ isExported: true })
   present(true)
   try {
-    // Wait twice. After the first paint the figure measures its new size, and the second paint draws it at that size.
-    await waitForPaint()
-    await waitForPaint()
+    // The page, its headline and its figure each adapt to the new size in a frame of their own.
+    for (let frame = 0; frame < 3; frame++) await whenPainted()
     return await capture()
   } finally {
     present(presenting)

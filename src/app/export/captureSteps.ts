@@ -9,7 +9,8 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { testCausesOfMainRun } from '../../store/session/testCauses.ts'
 import { mainView } from '../../store/view.ts'
-import { captureShownScreen, waitForPaint, withLightThemeAndPresenterMode } from './captureScreen.ts'
+import { whenPainted } from '../shell/dom.ts'
+import { captureShownScreen, withLightThemeAndPresenterMode } from './captureScreen.ts'
 import type { ExportedScreen } from './exportedScreen.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 import { captureRunFigureImage, rasterizeForSlide, readSvgPixels } from './stageImage.ts'
@@ -29,7 +30,7 @@ async function* visitSteps(
   try {
     for (const [i, step] of steps.entries()) {
       seek(step)
-      await waitForPaint()
+      await whenPainted()
       const opened = getRunOfMainSession()
       if (opened?.scenario !== scenario) throw new Error('another scenario was opened during the export.')
       yield getVisibleRun() ?? opened

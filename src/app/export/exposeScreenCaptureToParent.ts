@@ -12,7 +12,7 @@ import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
 import { showLectureScreenAndWait } from '../lecture/presentLecture.ts'
 import { waitUntilScreenIsDrawn } from '../lecture/waitUntilScreenIsDrawn.ts'
 import { CAPTURE_READY_EVENT, type LectureScreenCapturer } from './captureFrame.ts'
-import { captureShownScreen, waitForPaint } from './captureScreen.ts'
+import { captureShownScreen } from './captureScreen.ts'
 
 /** Runs inside the iframe of `openScreenCaptureIframe`, and gives the parent window a function that captures a screen. */
 export function exposeScreenCaptureToParent(): void {
@@ -29,10 +29,8 @@ export function exposeScreenCaptureToParent(): void {
     const question = revealsAnswer ? findQuestionOfScreen(copy, screen) : undefined
     if (question) {
       setPollPhase(question, REVEAL_PHASE)
-      await waitForPaint()
       await waitUntilScreenIsDrawn(() => true)
     }
-    await waitForPaint()
     const claim = findKeyStepOfScreen(copy, screen)?.claim ?? ''
     return captureShownScreen(changeOutsideFormulas(claim, copy.formulas, stripHeadlineMarkup), !omitsPanel)
   }

@@ -26,34 +26,49 @@ const EXACT_COLORS = 48
  */
 const MIN_COLOR_DISTANCE = 150
 
+type Pixels = Pick<ImageData, 'data' | 'width' | 'height'>
+
 /** Converts opaque RGBA pixels to a palette image. */
-export function createPaletteImage({
-  data,
-  width,
-  height,
-}: Pick<ImageData, 'data' | 'width' | 'height'>): PaletteImage {
-  const pixels = new Uint32Array(data.buffer, data.byteOffset, width * height)
+export function createPaletteImage(pixels: Pixels): PaletteImage {
+  const { rows, ...image } = indexColors(pixels)
+  return { ...image, compressedRows: zlibSync(rows) }
+}
+
+/** Like `createPaletteImage`, with the browser's own compression, which is several times as fast. */
+export async function createLargePaletteImage(pixels: Pixels): Promise<PaletteImage> {
+  const { rows, ...image } = indexColors(pixels)
+  const compressed = new Response(rows).body?.pipeThrough(new CompressionStream('deflate'))
+  return { ...image, compressedRows: await new Response(compressed).bytes() }
+}
+
+function indexColors({ data, width, height }: Pixels) {
+  // Signed values of opaque pixels are small integers, which JavaScript engines compare and hash quickly.
+  const pixels = new Int32Array(data.buffer, data.byteOffset, width * height)
   const counts = new Map<number, number>()
-  for (let start = 0, end = 1; start < pixels.length; start = end++) {
-    const color = pixels[start] ?? 0
-    while (pixels[end] === color) end++
-    addToCount(counts, color, end - start)
-  }
+  forEachRun(pixels, width, (color, start, end) => addToCount(counts, color, end - start))
   const colors = choosePalette(counts)
   const indexOf = new Map(Array.from(counts.keys(), (color) => [color, findNearestColor(colors, color)]))
   // Each row starts with a byte for its PNG filter. Zero means no filter.
   const rows = new Uint8Array((width + 1) * height)
-  let [previous, index] = [-1, 0]
-  for (let y = 0; y < height; y++) {
-    for (let x = 0; x < width; x++) {
-      const color = pixels[y * width + x] ?? 0
-      if (color !== previous) index = indexOf.get(color) ?? 0
-      previous = color
-      rows[y * (width + 1) + 1 + x] = index
+  forEachRun(pixels, width, (color, start, end, y) => rows.fill(indexOf.get(color) ?? 0, start + y + 1, end + y + 1))
+  const palette = Uint8Array.from(colors.flatMap((color) => [color & 255, (color >> 8) & 255, (color >> 16) & 255]))
+  return { width, height, palette, rows }
+}
+
+/** Calls `visit` for each run of equal pixels within a row. */
+function forEachRun(
+  pixels: Int32Array,
+  width: number,
+  visit: (color: number, start: number, end: number, y: number) => void,
+): void {
+  for (let y = 0, end = 0; end < pixels.length; y++) {
+    for (const rowEnd = end + width; end < rowEnd;) {
+      const start = end
+      const color = pixels[start] ?? 0
+      while (end < rowEnd && pixels[end] === color) end++
+      visit(color, start, end, y)
     }
   }
-  const palette = Uint8Array.from(colors.flatMap((color) => [color & 255, (color >> 8) & 255, (color >> 16) & 255]))
-  return { width, height, palette, compressedRows: zlibSync(rows) }
 }
 
 function choosePalette(counts: ReadonlyMap<number, number>): number[] {
@@ -67,8 +82,14 @@ function choosePalette(counts: ReadonlyMap<number, number>): number[] {
 }
 
 function findNearestColor(colors: readonly number[], color: number): number {
-  const distances = colors.map((known) => colorDistance(known, color))
-  return distances.indexOf(Math.min(...distances))
+  let [nearest, nearestDistance] = [0, Number.POSITIVE_INFINITY]
+  for (let i = 0; i < colors.length; i++) {
+    const distance = colorDistance(colors[i] ?? 0, color)
+    if (distance >= nearestDistance) continue
+    nearest = i
+    nearestDistance = distance
+  }
+  return nearest
 }
 
 const colorDistance = (a: number, b: number): number =>

@@ -4,8 +4,8 @@ import { finishAnimations } from '../shell/dom.ts'
 import { convertDomToSvg } from './domToSvg.ts'
 import { createOpticalSizeCss, embedFontFaces } from './embedFonts.ts'
 import { scaleToFit } from './exportedScreen.ts'
-import { createPaletteImage, type PaletteImage } from './paletteImage.ts'
-import { collectSvgDefs, createSvgElement, toRgbColor } from './standaloneSvg.ts'
+import { createLargePaletteImage, type PaletteImage } from './paletteImage.ts'
+import { collectSvgDefs, createSvgElement, SVG_NAMESPACE, toRgbColor } from './standaloneSvg.ts'
 
 /** A self-contained SVG image. */
 export interface SvgImage extends ElementSize {
@@ -50,22 +50,35 @@ export async function captureAreaImage(
   return { svg: serializeSvg(svg), width, height }
 }
 
-/** Draws an SVG image on a canvas, with `scale` canvas pixels per CSS pixel. */
-async function rasterizeSvg({ svg, width, height }: SvgImage, scale: number): Promise<HTMLCanvasElement> {
-  const url = URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }))
+/** Calls `draw` with an image that has `scale` pixels per CSS pixel, so that no browser enlarges a smaller bitmap. */
+export async function withDecodedSvg<Result>(
+  { svg, width, height }: SvgImage,
+  scale: number,
+  draw: (image: HTMLImageElement) => Result | Promise<Result>,
+): Promise<Result> {
+  const size = `width="${Math.round(width * scale)}" height="${Math.round(height * scale)}"`
+  const root = `<svg xmlns="${SVG_NAMESPACE}" ${size} viewBox="0 0 ${width} ${height}" preserveAspectRatio="none">`
+  const parts = [root, svg.slice(svg.indexOf('<svg')), '</svg>']
+  const url = URL.createObjectURL(new Blob(parts, { type: 'image/svg+xml' }))
   try {
     const image = new Image()
     image.src = url
     await image.decode()
-    const canvas = document.createElement('canvas')
-    canvas.width = Math.round(width * scale)
-    canvas.height = Math.round(height * scale)
-    canvas.getContext('2d', { willReadFrequently: true })?.drawImage(image, 0, 0, canvas.width, canvas.height)
-    return canvas
+    return await draw(image)
   } finally {
     URL.revokeObjectURL(url)
   }
 }
+
+/** Draws an SVG image on a canvas, with `scale` canvas pixels per CSS pixel. */
+const rasterizeSvg = (picture: SvgImage, scale: number): Promise<HTMLCanvasElement> =>
+  withDecodedSvg(picture, scale, (image) => {
+    const canvas = document.createElement('canvas')
+    canvas.width = image.width
+    canvas.height = image.height
+    canvas.getContext('2d', { willReadFrequently: true })?.drawImage(image, 0, 0, canvas.width, canvas.height)
+    return canvas
+  })
 
 /** Returns the pixels of an SVG image, with `scale` pixels per CSS pixel. */
 export async function readSvgPixels(picture: SvgImage, scale: number): Promise<ImageData> {
@@ -78,8 +91,10 @@ export async function readSvgPixels(picture: SvgImage, scale: number): Promise<I
 /** A picture of this size is sharp on a projector and on paper. */
 const SLIDE_PICTURE_px = { width: 2000, height: 1200 } as const
 
+export const scaleForSlide = (picture: SvgImage): number => scaleToFit(picture, SLIDE_PICTURE_px).width / picture.width
+
 export async function rasterizeForSlide(picture: SvgImage): Promise<PaletteImage> {
-  return createPaletteImage(await readSvgPixels(picture, scaleToFit(picture, SLIDE_PICTURE_px).width / picture.width))
+  return createLargePaletteImage(await readSvgPixels(picture, scaleForSlide(picture)))
 }
 
 /** Converts an SVG image to a PNG image with twice the width and height. */

@@ -1,4 +1,4 @@
-const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
+export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
 
 /** An attribute whose value is undefined is left out. */
 export type SvgAttributes = Readonly<Record<string, string | number | undefined>>
@@ -55,9 +55,9 @@ const DROPPED_ATTRIBUTES = /^(?:class|style|role|tabindex|transform|focusable|cu
 /**
  * Clones an SVG element and writes its computed styles as attributes, which every SVG viewer supports.
  *
- * @param isRoot whether the clone gets a different parent, and so cannot rely on inherited styles.
+ * @param inherited the values of `INHERITED_STYLES` that the clone gets from its parent.
  */
-export function cloneSvgWithStyles(element: Element, isRoot = true): Element | undefined {
+export function cloneSvgWithStyles(element: Element, inherited: readonly string[] = []): Element | undefined {
   const style = getComputedStyle(element)
   if (style.display === 'none') return undefined
   const copy = element.cloneNode(false) as Element
@@ -70,11 +70,11 @@ export function cloneSvgWithStyles(element: Element, isRoot = true): Element | u
       copy.removeAttribute(name)
     }
   }
-  const parentStyle = isRoot || element.parentElement === null ? undefined : getComputedStyle(element.parentElement)
-  for (const name of INHERITED_STYLES) {
+  const values = INHERITED_STYLES.map((name, i) => {
     const value = style.getPropertyValue(name)
-    if (value !== '' && value !== parentStyle?.getPropertyValue(name)) copy.setAttribute(name, toPortableValue(value))
-  }
+    if (value !== '' && value !== inherited[i]) copy.setAttribute(name, toPortableValue(value))
+    return value
+  })
   for (const [name, defaultValue] of Object.entries(NON_INHERITED_DEFAULTS)) {
     const value = style.getPropertyValue(name)
     if (value !== '' && value !== defaultValue) copy.setAttribute(name.replace('-line', ''), toPortableValue(value))
@@ -83,7 +83,7 @@ export function cloneSvgWithStyles(element: Element, isRoot = true): Element | u
   const transform = element.getAttribute('transform') || style.transform
   if (element instanceof SVGGraphicsElement && transform !== 'none') copy.setAttribute('transform', transform)
   for (const child of element.childNodes) {
-    const inner = child instanceof Element ? cloneSvgWithStyles(child, false) : child.cloneNode()
+    const inner = child instanceof Element ? cloneSvgWithStyles(child, values) : child.cloneNode()
     if (inner !== undefined) copy.append(inner)
   }
   return copy

@@ -19,7 +19,7 @@ function dividesRectsByZoom(): boolean {
 
 /** Returns an element's client rectangle in viewport pixels (the unit of pointer events), even under CSS `zoom`. */
 export function getElementRectInViewport(element: Element, rect: DOMRect = element.getBoundingClientRect()): DOMRect {
-  const zoom = getCssZoom(element)
-  if (zoom === 1 || !dividesRectsByZoom()) return rect
+  const zoom = dividesRectsByZoom() ? getCssZoom(element) : 1
+  if (zoom === 1) return rect
   return new DOMRect(rect.x * zoom, rect.y * zoom, rect.width * zoom, rect.height * zoom)
 }
