@@ -21,12 +21,19 @@ const LONG_FRAME_ms = 50
 
 const lessonUrl = (site: string, lesson: string) => `${site}#/${lesson.split('-')[0]}/${lesson}`
 
-function summarize(responses: readonly KeyResponse[]): Record<string, number> {
+interface LessonResponses {
+  readonly paced: readonly KeyResponse[]
+  readonly quick: readonly KeyResponse[]
+}
+
+function summarize(lessons: readonly LessonResponses[]): Record<string, number> {
+  const responses = lessons.flatMap(({ paced }) => paced)
   const presses = responses.map(({ paint_ms }) => paint_ms)
   const frames = responses.flatMap(({ frames_ms }) => frames_ms)
   return {
     'median press (ms)': median(presses),
     '90th percentile (ms)': quantile(presses, 0.9) ?? Number.NaN,
+    'quick press (ms)': median(lessons.flatMap(({ quick }) => quick).map(({ paint_ms }) => paint_ms)),
     'frames per second': (1000 * frames.length) / sum(frames),
     [`frames over ${LONG_FRAME_ms} ms`]: frames.filter((frame) => frame > LONG_FRAME_ms).length,
   }
@@ -44,13 +51,15 @@ function report(note: Note, name: string, [figures, baseline]: readonly Record<s
 
 /** Alternates between the sites, so that a change in the machine's load affects both. */
 async function compareSites(note: Note, browser: Browser, sites: readonly string[]): Promise<void> {
-  const all = sites.map((): KeyResponse[] => [])
+  const all = sites.map((): LessonResponses[] => [])
   for (const lesson of CORE_LESSONS) {
     const figures: Record<string, number>[] = []
     for (const [i, site] of sites.entries()) {
-      const responses = await withPhone(browser, (...phone) => stepThroughLesson(...phone, lessonUrl(site, lesson)))
-      all[i].push(...responses)
-      figures.push(summarize(responses))
+      const step = (isQuick: boolean) =>
+        withPhone(browser, (...phone) => stepThroughLesson(...phone, lessonUrl(site, lesson), isQuick))
+      const responses = { paced: await step(false), quick: await step(true) }
+      all[i].push(responses)
+      figures.push(summarize([responses]))
     }
     report(note, lesson, figures)
   }

@@ -5,7 +5,8 @@ import { PHONE_CPU_SLOWDOWN } from './page.ts'
 const SLOW_LINK = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 }
 /** A fast reader's pause between the end of an animation and the next press. */
 const READING_ms = 1000
-const RECORDED_RUN = 'main[data-ready="true"][data-recording="false"]'
+const QUICK_PAUSE_ms = 100
+export const RECORDED_RUN = 'main[data-ready="true"][data-recording="false"]'
 
 export interface KeyResponse {
   /** The time from the key press until the page has painted its first change. */
@@ -32,8 +33,13 @@ export async function withPhone<Result>(
 const slowDownCpu = (devTools: CDPSession) =>
   devTools.send('Emulation.setCPUThrottlingRate', { rate: PHONE_CPU_SLOWDOWN })
 
-/** Steps through a lesson and back, with the CPU slowed down. */
-export async function stepThroughLesson(page: Page, devTools: CDPSession, url: string): Promise<KeyResponse[]> {
+/** Steps through a lesson and back, with the CPU slowed down. Quick presses do not wait for the animations. */
+export async function stepThroughLesson(
+  page: Page,
+  devTools: CDPSession,
+  url: string,
+  isQuick: boolean,
+): Promise<KeyResponse[]> {
   await slowDownCpu(devTools)
   await page.goto(url)
   await page.locator(RECORDED_RUN).focus()
@@ -42,8 +48,10 @@ export async function stepThroughLesson(page: Page, devTools: CDPSession, url: s
   const responses: KeyResponse[] = []
   for (const key of ['ArrowRight', 'ArrowLeft']) {
     for (;;) {
-      await page.waitForTimeout(READING_ms)
-      const response = await page.evaluate(pressAndWatch, key)
+      await page.waitForTimeout(isQuick ? QUICK_PAUSE_ms : READING_ms)
+      const watcher = await page.evaluateHandle(watchNextPress, !isQuick)
+      await page.keyboard.press(key)
+      const response = await watcher.evaluate(({ response }) => response)
       if (response === undefined) break
       responses.push(response)
     }
@@ -79,7 +87,7 @@ export async function sampleHeap(page: Page, devTools: CDPSession, url: string):
   const samples: number[] = []
   for (let press = 1; press <= 600; press++) {
     await page.keyboard.press(press % 20 < 10 ? 'ArrowRight' : 'ArrowLeft')
-    // Some pauses must be long enough for the page to prepare the next steps.
+    // Some pauses must be long enough for an animation to start.
     if (press % 7 === 0) await page.waitForTimeout(300)
     if (press % 100 > 0) continue
     await devTools.send('HeapProfiler.collectGarbage')
@@ -89,27 +97,28 @@ export async function sampleHeap(page: Page, devTools: CDPSession, url: string):
 }
 
 /**
- * Runs in the browser. Presses a key, and times the frames until the animation has ended. Returns undefined if the key
- * leads to no other step.
+ * Runs in the browser. Waits for a key press, and times the frames until the animation has ended, or only the first
+ * frame. Returns undefined if the key leads to no other step.
  */
-async function pressAndWatch(key: string): Promise<KeyResponse | undefined> {
+function watchNextPress(watchesAnimation: boolean): { response: Promise<KeyResponse | undefined> } {
   const frame = () => new Promise<number>((begun) => requestAnimationFrame(() => begun(performance.now())))
   const step = () => document.querySelector('main')?.getAttribute('data-step')
   const isAnimating = () => (document.documentElement.dataset.motion ?? 'rest') !== 'rest'
-  const start = await frame()
-  const before = step()
-  document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))
-  // React renders in a microtask. A build that renders later has not responded in this frame.
-  await Promise.resolve()
-  while (step() === before && !isAnimating()) if ((await frame()) - start > 1000) return undefined
-  // The next frame begins only after this frame has been painted.
-  const painted = await frame()
-  const frames_ms: number[] = []
-  for (let now = painted, wasAnimating = isAnimating(); wasAnimating;) {
-    wasAnimating = isAnimating()
-    const previous = now
-    now = await frame()
-    frames_ms.push(now - previous)
+  async function watch({ timeStamp }: Event): Promise<KeyResponse | undefined> {
+    const before = step()
+    do if ((await frame()) - timeStamp > 1000) return undefined
+    while (step() === before && !isAnimating())
+    // A task that is queued during a frame runs after the frame has been painted.
+    const painted = await new Promise<number>((resolve) => setTimeout(() => resolve(performance.now())))
+    const frames_ms: number[] = []
+    for (let now = await frame(), wasAnimating = watchesAnimation && isAnimating(); wasAnimating;) {
+      wasAnimating = isAnimating()
+      const previous = now
+      now = await frame()
+      frames_ms.push(now - previous)
+    }
+    return { paint_ms: painted - timeStamp, frames_ms }
   }
-  return { paint_ms: painted - start, frames_ms }
+  const options = { capture: true, once: true }
+  return { response: new Promise((resolve) => addEventListener('keydown', (event) => resolve(watch(event)), options)) }
 }

@@ -1,0 +1,26 @@
+import { common } from '../../e2e/locators/common.ts'
+import { RECORDED_RUN } from '../phoneSession.ts'
+import { slowDownCpu, timeUntilPainted, type Wait, withLaptop } from './wait.ts'
+
+/** The sum of two waits: from the click on Crash until the run is recorded, and from the key End until its causes show. */
+const crashToConclusion = (lesson: string, step: number, node: string): Wait => ({
+  name: `From a crash to its conclusion in ${lesson}*`,
+  target: 0.5,
+  measure: (build) =>
+    withLaptop(build, async (page) => {
+      await page.goto(`${build.site}#/${lesson.split('-')[0]}/${lesson}/${step}/x/key-steps`)
+      await page.locator(`${RECORDED_RUN} [data-stage] [data-node="${node}"]`).first().click({ button: 'right' })
+      await slowDownCpu(page)
+      const crash = () => common.crashItem(page).click()
+      const recording_ms = await timeUntilPainted(page, crash, `body:has([data-branch="1"]) ${RECORDED_RUN}`)
+      const conclusion = 'main:not(:has([aria-busy="true"])) [data-summary="outcome"]'
+      return recording_ms + (await timeUntilPainted(page, () => page.keyboard.press('End'), conclusion))
+    }),
+})
+
+export const RUN_PAGE_WAITS: readonly Wait[] = [
+  crashToConclusion('chord-join-50', 3, '58'),
+  crashToConclusion('quorum-put-k14', 2, 'N2'),
+  crashToConclusion('mesos-two-frameworks', 6, 'master'),
+  crashToConclusion('mapreduce-word-count', 10, 'w1'),
+]
