@@ -45,9 +45,11 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }:
     () => (complete ? protocol.progress?.userCodeFailure?.(recording.frame(length)) : undefined),
     [complete, protocol, recording, length],
   )
+  // A conclusion already states every problem, and the search for a remedy takes further simulations.
+  const hasConclusion = currentConclusion(opened) !== undefined
   const atEnd = useMemo(
-    () => (isAtEnd ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
-    [isAtEnd, protocol, frame, scenario],
+    () => (isAtEnd && !hasConclusion ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
+    [isAtEnd, hasConclusion, protocol, frame, scenario],
   )
   const isExplained = findWrittenReplaySummary(opened) !== undefined
   const problems = hidesVerdicts || isExplained ? [] : userError === undefined ? atEnd : [userError]
@@ -63,8 +65,7 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }:
     if (labRemedy) return labRemedy.run()
     if (first?.remedy) performActionsAndPlay(first.remedy.actions)
   }
-  // A conclusion already states every problem.
-  if (currentConclusion(opened) !== undefined)
+  if (hasConclusion)
     return (
       hidesVerdicts && (
         <div className={styles.stuck} data-outdated-conclusion>

@@ -18,9 +18,21 @@ const crashToConclusion = (lesson: string, step: number, node: string): Wait => 
     }),
 })
 
+const simulateDeliveryOrders: Wait = {
+  name: 'Simulate the 24 delivery orders of a get*',
+  measure: (build) =>
+    withLaptop(build, async (page) => {
+      await page.goto(`${build.site}#/quorum/quorum-new-then-old/12`)
+      await page.locator(RECORDED_RUN).focus()
+      await slowDownCpu(page)
+      return timeUntilPainted(page, () => page.keyboard.press('w'), '[data-futures="done"]')
+    }),
+}
+
 export const RUN_PAGE_WAITS: readonly Wait[] = [
   crashToConclusion('chord-join-50', 3, '58'),
-  crashToConclusion('quorum-put-k14', 2, 'N2'),
+  crashToConclusion('quorum-put-k14', 4, 'N1'),
   crashToConclusion('mesos-two-frameworks', 6, 'master'),
   crashToConclusion('mapreduce-word-count', 10, 'w1'),
+  simulateDeliveryOrders,
 ]
