@@ -6,7 +6,7 @@ import { finishBackgroundRender, registerBackgroundRenderer, useBackgroundRender
 import { type AnimationTarget, usePlayer } from './player.ts'
 
 /** The states that decide which step a component shows. */
-export interface ShownRun {
+interface ShownRun {
   readonly session: SessionState
   readonly target: AnimationTarget
 }
