@@ -1,7 +1,10 @@
+import { unzipSync } from 'fflate'
 import { PNG } from 'pngjs'
 import { selectors } from '../e2e/locators/browsers.ts'
+import type { App } from './support/app.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
 import type { Region } from './support/imageDifference.ts'
+import { expectSameImage } from './support/visualComparison.ts'
 
 const EXPORT_SCALE = 2
 /** In CSS pixels. A space with the margins of the letters beside it is about 9 px wide. */
@@ -22,7 +25,29 @@ function widestGap(file: Buffer, { x, y, width, height }: Region): number {
   return Math.max(...inked.map((column, i) => column - (inked[i - 1] ?? column))) / EXPORT_SCALE
 }
 
+const LECTURE = {
+  schema: 'clusterscope-lecture/1',
+  title: 'Joins',
+  sections: [
+    { title: 'Rings', stops: [{ title: 'Join', scenario: 'chord-join-50', beats: [{ at: 'end', claim: 'Done.' }] }] },
+  ],
+}
+
+async function exportSlidePicture(app: App): Promise<Buffer> {
+  await app.open('teach')
+  await app.dropFile('lecture.json', Buffer.from(JSON.stringify(LECTURE)))
+  await app.click(selectors.exportLecture)
+  const pictures = unzipSync(await app.download('pptx'), { filter: ({ name }) => name.endsWith('.png') })
+  expect(Object.keys(pictures)).toHaveLength(1)
+  return Buffer.from(Object.values(pictures)[0])
+}
+
 inEachBrowser(() => {
+  test('the picture of an exported lecture looks as in Chromium', async ({ app, reference }) => {
+    const exportBoth = () => Promise.all([exportSlidePicture(app), exportSlidePicture(reference)])
+    await expectSameImage('slide', exportBoth, { blockSize: 64, tolerance: 45 })
+  })
+
   test('an exported sentence has no gaps between its parts', async ({ app }) => {
     // The sentence of this step has a long stretch of plain text before a glossary term.
     await app.open('chord/chord-join-50/9/x')

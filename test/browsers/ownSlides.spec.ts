@@ -5,14 +5,7 @@ import { expect, inEachBrowser, test } from './support/fixtures.ts'
 inEachBrowser(() => {
   test('a dropped PDF is presented', async ({ app }) => {
     await app.open('teach')
-    await app.evaluate(
-      (bytes) => {
-        const dataTransfer = new DataTransfer()
-        dataTransfer.items.add(new File([new Uint8Array(bytes)], 'slides.pdf'))
-        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
-      },
-      [...(await createDeck(CHORD_SLIDES))],
-    )
+    await app.dropFile('slides.pdf', await createDeck(CHORD_SLIDES))
     await app.waitFor('canvas[data-pdf-page="1"]')
     await app.click(selectors.presentDraft)
     await app.waitFor(`${selectors.presenterMode} canvas[data-pdf-page="1"]`)

@@ -155,7 +155,7 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
             <Link size={16} />
             Share
           </Button>
-          <Button onClick={() => openLectureExport(lecture)}>
+          <Button onClick={() => openLectureExport(lecture)} data-export-lecture>
             <Download size={16} />
             Export…
           </Button>

@@ -134,6 +134,18 @@ export class App {
     await this.waitUntil(() => document.querySelector('dialog[open]') === null)
   }
 
+  async dropFile(name: string, content: Uint8Array): Promise<void> {
+    await this.evaluate(
+      (fileName, bytes) => {
+        const dataTransfer = new DataTransfer()
+        dataTransfer.items.add(new File([new Uint8Array(bytes)], fileName))
+        document.body.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }))
+      },
+      name,
+      [...content],
+    )
+  }
+
   async runCommand(id: Parameters<typeof selectors.command>[0]): Promise<void> {
     await this.driver.press('/')
     await this.click(selectors.command(id))
@@ -147,7 +159,12 @@ export class App {
   /** Exports the current frame through the export dialog, and returns the PNG file. */
   async exportPng(): Promise<Buffer> {
     await this.runCommand('take-along')
-    await this.click(selectors.exportButton('png'))
+    return this.download('png')
+  }
+
+  /** Clicks a format in the open export dialog, closes the dialog, and returns the file. */
+  async download(extension: Parameters<typeof selectors.exportButton>[0]): Promise<Buffer> {
+    await this.click(selectors.exportButton(extension))
     await this.waitUntil(() => window.probe.downloads.length > 0)
     const dataUrl = await this.evaluate(
       () =>

@@ -3,7 +3,7 @@ import { PDFDict, PDFDocument, PDFName } from 'pdf-lib'
 import { PNG } from 'pngjs'
 import { expect, test } from 'vitest'
 import { encodeGif } from '../../../src/app/export/gif.ts'
-import { createPaletteImage, encodePalettePng } from '../../../src/app/export/paletteImage.ts'
+import { createLargePaletteImage, createPaletteImage, encodePalettePng } from '../../../src/app/export/paletteImage.ts'
 import { createHandoutPdf } from '../../../src/app/export/pdf/handoutPdf.ts'
 import { createSlidesPdf } from '../../../src/app/export/pdf/slidesPdf.ts'
 import { splitTextRangesAtLineBreaks, wrapTextToWidth } from '../../../src/app/export/pdf/wrapText.ts'
@@ -102,6 +102,16 @@ test('a palette PNG keeps the fills exact, and a rare color among many shades of
   const decoded = PNG.sync.read(Buffer.from(encodePalettePng(createPaletteImage({ data, width: 79, height: 7 }))))
   expect([...decoded.data.subarray(0, 4 * 41)]).toEqual([...data.subarray(0, 4 * 41)])
   expect(Math.max(...data.map((value, i) => Math.abs(value - decoded.data[i])))).toBeLessThan(8)
+})
+
+test('the browser’s compression gives the same palette image', async () => {
+  const pixels = {
+    data: Uint8ClampedArray.from({ length: 4 * 60 }, (_, i) => (i % 4 === 3 ? 255 : (i >> 4) * 17)),
+    width: 10,
+    height: 6,
+  }
+  const decoded = PNG.sync.read(Buffer.from(encodePalettePng(await createLargePaletteImage(pixels))))
+  expect([...decoded.data]).toEqual([...pixels.data])
 })
 
 test("a lecture's HTML file has each font once, and user text cannot end its script or title", () => {
