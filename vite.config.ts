@@ -98,26 +98,22 @@ export default defineConfig({
           { src: 'icons/icon-maskable-512.png', sizes: '512x512', type: 'image/png', purpose: 'maskable' },
         ],
       },
-      workbox: {
-        // An open tab can keep only the files that are cached (see keep-open-tabs.js).
+      strategies: 'injectManifest',
+      srcDir: 'src/app/offline/worker',
+      filename: 'sw.ts',
+      injectManifest: {
+        rollupFormat: 'iife',
+        // An open tab can keep only the files that are cached (see keepOpenTabs.ts).
         globPatterns: ['**/*'],
         // The largest file is the single HTML file, which a test limits to this size.
         maximumFileSizeToCacheInBytes: 15_000_000,
         // The plugin adds the manifest itself, no page loads the schemas, and a cached app needs no still picture.
         globIgnores: [
-          'keep-open-tabs.js',
-          'cache-opened-files.js',
           'manifest.webmanifest',
           '*.schema.json',
           `${PYTHON_RUNTIME_FOLDER}/*`,
           `${STILL_PICTURES_FOLDER}/*`,
         ],
-        importScripts: ['keep-open-tabs.js'],
-        // Lazily loaded chunks then come from the cache even during the first visit.
-        clientsClaim: true,
-        // Routes are in the URL fragment, so the page has a single path and only its query string can vary.
-        navigateFallback: null,
-        ignoreURLParametersMatching: [/./],
       },
     }),
     siteFileListPlugin(),

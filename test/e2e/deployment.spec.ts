@@ -8,7 +8,7 @@ import type { Frame, Page } from '@playwright/test'
 import { createUncachedSiteHandler } from '../../scripts/serveBuiltSite.ts'
 import { builtWebAppFolder } from '../../src/cli/installation.ts'
 import { createStaticFileHandler } from '../../src/cli/server/staticFiles.ts'
-import { updates } from './locators/updates.ts'
+import { offline, updates } from './locators/updates.ts'
 import { test as base, expect, open, waitUntilReady } from './support/fixtures.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
 
@@ -19,9 +19,7 @@ const listUnhashedFiles = (): string[] =>
   readdirSync(builtWebAppFolder, { recursive: true, encoding: 'utf8' }).filter(
     (file) =>
       /\.(html|js|css|json|txt|svg)$/.test(file) &&
-      !/^(\.|assets\/|python\/runtime\/|sw\.js|workbox-|keep-open-tabs|cache-opened|still-pictures|site-files)|\.schema\.json$/.test(
-        file,
-      ),
+      !/^(\.|assets\/|python\/runtime\/|sw\.js|still-pictures|site-files)|\.schema\.json$/.test(file),
   )
 
 /** Returns the files that a tab or an iframe gets in the newer version. */
@@ -48,7 +46,7 @@ function writeNextVersion(folder: string) {
   const scripts = assets.filter((name) => /\.(js|css)$/.test(name)).map((name) => `assets/${name}`)
   for (const file of ['index.html', 'sw.js', ...scripts]) rewrite(file, (text) => text.replace(anyAsset, renamed))
   for (const name of assets) renameSync(join(folder, 'assets', name), join(folder, 'assets', renamed(name)))
-  rewrite('sw.js', (text) => text.replaceAll('revision:"', 'revision:"next'))
+  rewrite('sw.js', (text) => text.replaceAll('"revision":"', '"revision":"next'))
   rewrite('scenarios/raft-request.json', (text) => JSON.stringify({ ...JSON.parse(text), title: 'NEXT' }))
   for (const file of listUnhashedFiles()) rewrite(file, (text) => text + NEXT_VERSION_MARK)
 }
@@ -127,4 +125,34 @@ test('`npm run app` shows a new build, although the browser has cached an earlie
   await waitUntilReady(page)
   await expect(page).toHaveTitle(/NEXT/)
   await expect(updates.reload(page)).toHaveCount(0)
+})
+
+test('on a metered connection, the service worker replaces that of version 1.0, and the opened lesson works offline', async ({
+  page,
+  context,
+  site,
+}) => {
+  const releasedWorker = readFileSync(new URL('../released/65b39738-cache-opened-files.js', import.meta.url))
+  site.deploy(() => (request, response) => {
+    if (request.url === '/cache-opened-files.js')
+      response.writeHead(200, { 'Content-Type': 'text/javascript' }).end(releasedWorker)
+    else response.writeHead(200, { 'Content-Type': 'text/html' }).end()
+  })
+  await page.goto('./')
+  await page.evaluate(async () => void (await navigator.serviceWorker.register('cache-opened-files.js')))
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
+  await page.goto('about:blank')
+
+  site.deploy()
+  await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }))
+  await open(page, '#/chord/chord-join-50')
+  await page.keyboard.press('?')
+  await expect(offline.status(page, 'metered')).toBeVisible()
+  await page.waitForFunction(() => navigator.serviceWorker.controller.scriptURL.endsWith('/sw.js?opened-files'))
+  expect(await page.evaluate(() => caches.keys())).toEqual([`opened-files-${site.url}`])
+
+  await context.setOffline(true)
+  await page.reload()
+  await waitUntilReady(page)
+  await pressTo(page, 'ArrowRight', 1)
 })

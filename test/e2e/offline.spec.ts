@@ -97,15 +97,6 @@ test('after one visit, lessons, lectures and chapters work without a network', a
   })
 })
 
-test('at 1.6 Mbit/s, the app does not download itself', async ({ page, context }) => {
-  // Like Firefox and Safari, this browser does not describe its connection.
-  await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: undefined }))
-  const link = { offline: false, latency: 150, downloadThroughput: 200_000, uploadThroughput: 90_000 }
-  await (await context.newCDPSession(page)).send('Network.emulateNetworkConditions', link)
-  await page.goto('./#/teach')
-  await expect(offline.status(page, 'metered')).toBeVisible()
-})
-
 test('on a metered connection, only the opened files are saved until the user asks for all', async ({
   page,
   context,

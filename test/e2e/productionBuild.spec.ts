@@ -53,8 +53,7 @@ test('the single file has at most 15 MB', async ({ request }) => {
 
 test('the license file lists every Workbox module in the service worker', async ({ request }) => {
   const read = async (file: string) => (await request.get(`./${file}`)).text()
-  const library = /workbox-\w{8}/.exec(await read('sw.js'))?.[0]
-  const parts = (await read(`${library}.js`)).match(/(?<=workbox:)[\w-]+(?=:\d)/g) ?? []
+  const parts = (await read('sw.js')).match(/(?<=workbox:)[\w-]+(?=:\d)/g) ?? []
   expect(parts).toContain('precaching')
   const licenses = await read('licenses.txt')
   for (const part of parts) expect(licenses).toContain(`## workbox-${part} - `)

@@ -1,9 +1,7 @@
 import { registerSW } from 'virtual:pwa-register'
 import { create } from 'zustand'
 import { showInfoNotice } from '../../store/notices.ts'
-
-/** This worker caches only the files that the user has opened. It replaces no other worker. */
-const METERED_WORKER = 'cache-opened-files.js'
+import { formatPrecacheName, isWholeSiteUrl, OPENED_FILES_WORKER_URL } from './workerMode.ts'
 
 export type OfflineState =
   /** The app has not checked yet, or is about to start its download. */
@@ -28,26 +26,12 @@ interface Connection {
 
 function isSlowOrMetered(): boolean {
   const { saveData, type, effectiveType = '4g' } = (navigator as { connection?: Connection }).connection ?? {}
-  return saveData === true || type === 'cellular' || effectiveType !== '4g' || hasLoadedSlowly()
+  return saveData === true || type === 'cellular' || effectiveType !== '4g'
 }
 
-const SLOW_BITS_PER_MS = 2000
-/** A smaller file arrives in one burst, which says nothing about the bandwidth. */
-const MIN_TIMED_BYTES = 30_000
+const cachesWholeSite = (worker: ServiceWorker | null | undefined): boolean => isWholeSiteUrl(worker?.scriptURL)
 
-/** Whether even the fastest large file arrived at less than 2 Mbit/s. Every browser reports these times. */
-function hasLoadedSlowly(): boolean {
-  const files = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
-  const rates = files
-    .filter(({ transferSize }) => transferSize >= MIN_TIMED_BYTES)
-    .map(({ transferSize, responseStart, responseEnd }) => (8 * transferSize) / (responseEnd - responseStart))
-  return rates.length > 0 && Math.max(...rates) < SLOW_BITS_PER_MS
-}
-
-const isMeteredWorker = (worker: ServiceWorker | null | undefined) =>
-  worker?.scriptURL.endsWith(METERED_WORKER) === true
-
-const PRECACHE = `workbox-precache-v2-${new URL('.', document.baseURI)}`
+const PRECACHE = formatPrecacheName(new URL('.', document.baseURI).href)
 
 export async function countDownloadedFiles(): Promise<number> {
   return (await caches.has(PRECACHE)) ? (await (await caches.open(PRECACHE)).keys()).length : 0
@@ -58,9 +42,8 @@ export async function prepareOfflineUse(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return setState('unavailable')
   try {
     const { active, installing } = (await navigator.serviceWorker.getRegistration()) ?? {}
-    const hasWholeSite = [active, installing].some((worker) => worker && !isMeteredWorker(worker))
-    if (hasWholeSite || !isSlowOrMetered()) return downloadForOfflineUse()
-    await navigator.serviceWorker.register(METERED_WORKER)
+    if ([active, installing].some(cachesWholeSite) || !isSlowOrMetered()) return downloadForOfflineUse()
+    await navigator.serviceWorker.register(OPENED_FILES_WORKER_URL)
     // A later step of the opened lesson may need another font.
     await Promise.allSettled([...document.fonts].map((font) => font.load()))
     const loadedFiles = performance.getEntriesByType('resource').map(({ name }) => name)
@@ -72,7 +55,7 @@ export async function prepareOfflineUse(): Promise<void> {
 }
 
 /**
- * Registers the service worker that caches the whole site, and shows a notice when a new version is available. The page
+ * Registers the service worker for the whole site, and shows a notice when a new version is available. The page
  * never reloads automatically, even when another tab activates the new version, because the user may be giving a lecture.
  */
 export function downloadForOfflineUse(): void {
@@ -82,7 +65,8 @@ export function downloadForOfflineUse(): void {
     onRegisterError: () => setState('failed'),
     onNeedRefresh() {
       // The end of the first download is no new version.
-      if (isMeteredWorker(navigator.serviceWorker.controller)) return void update()
+      const { controller } = navigator.serviceWorker
+      if (controller && !cachesWholeSite(controller)) return void update()
       const lines = ['Reload to update. You will return to the same scenario and step.']
       const action = { label: 'Reload', run: () => void reloadIntoNewVersion(update) }
       showInfoNotice('A new version is available', lines, { action })
@@ -96,7 +80,7 @@ export function downloadForOfflineUse(): void {
 function watchDownload(registration: ServiceWorkerRegistration): void {
   async function updateState(): Promise<void> {
     const { active, waiting, installing } = registration
-    if (active && !isMeteredWorker(active)) setState((await caches.has(PRECACHE)) ? 'ready' : 'unavailable')
+    if (cachesWholeSite(active)) setState((await caches.has(PRECACHE)) ? 'ready' : 'unavailable')
     else setState(installing || waiting ? 'downloading' : 'failed')
   }
   const watch = () => {

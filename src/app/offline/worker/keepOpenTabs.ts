@@ -1,29 +1,31 @@
-// Part of the service worker. It keeps tabs that were opened before a deployment working.
-//
 // A tab loads most of its files on demand. When a new version takes over, Workbox deletes the old files, and the
 // server no longer has them either. So each new version first copies the old files to an archive, and serves the tabs
 // that were open at the takeover from there.
+import { formatPrecacheName, isWholeSiteUrl } from '../workerMode.ts'
+import {
+  type FetchEvent,
+  fileUrlOf,
+  isHashed,
+  isRequestForSiteFile,
+  OPENED_FILES_CACHE,
+  scope,
+  worker,
+} from './scope.ts'
 
-const { scope } = self.registration
-const PRECACHE = `workbox-precache-v2-${scope}`
+const PRECACHE = formatPrecacheName(scope)
 const ARCHIVE_PREFIX = `open-tabs-${scope}-`
 /** An archive lists each tab that it serves under this path. */
 const TAB_PREFIX = `${scope}open-tab/`
 
-/** Scripts and styles have a content hash in their name, so a name means the same file in every version. */
-const isHashed = (url) => url.startsWith(`${scope}assets/`)
-/** Returns the URL of the file that a request asks for. */
-const fileUrlOf = ({ url }) => url.split(/[?#]/)[0].replace(/\/$/, '/index.html')
-
 /** The clients that are known to run the newest version. Workbox serves them, which is faster. */
-const upToDateClients = new Set()
+const upToDateClients = new Set<string>()
 
 /** Returns the names of the archives, oldest first. */
-async function listArchives() {
+async function listArchives(): Promise<string[]> {
   return (await caches.keys()).filter((name) => name.startsWith(ARCHIVE_PREFIX))
 }
 
-async function archiveOfTab(clientId) {
+async function archiveOfTab(clientId: string): Promise<string | undefined> {
   for (const cacheName of await listArchives()) {
     if (await caches.match(TAB_PREFIX + clientId, { cacheName })) return cacheName
   }
@@ -31,18 +33,17 @@ async function archiveOfTab(clientId) {
 }
 
 /** Copies every file of the active version: the precache, and the caches that pages fill themselves, such as Python's. */
-async function archiveActiveVersion() {
-  const { active } = self.registration
-  // The tabs of cache-opened-files.js need the new precache.
-  if (!active || active.scriptURL.endsWith('cache-opened-files.js')) return
+async function archiveActiveVersion(): Promise<void> {
+  // A tab that had only its opened files needs the new precache.
+  if (!isWholeSiteUrl(worker.registration.active?.scriptURL)) return
   const precache = await caches.open(PRECACHE)
   // List the files at once, because Workbox is about to add those of the new version.
   const precached = await precache.keys()
   const archive = await caches.open(ARCHIVE_PREFIX + Date.now())
-  async function copy(cache, requests) {
+  async function copy(cache: Cache, requests: readonly Request[]): Promise<void> {
     for (const request of requests) {
       const response = await cache.match(request)
-      if (response) await archive.put(fileUrlOf(request), response)
+      if (response) await archive.put(fileUrlOf(request.url), response)
     }
   }
   // A waiting version may have added its revision of a file. The active one is older, so it is written last.
@@ -54,17 +55,17 @@ async function archiveActiveVersion() {
   }
 }
 
-async function assignTab(clientId, archiveName) {
+async function assignTab(clientId: string, archiveName: string): Promise<void> {
   await (await caches.open(archiveName)).put(TAB_PREFIX + clientId, new Response())
 }
 
 /** Assigns the open tabs to the newest archive, and deletes the archives that no open tab uses. */
-async function assignOpenTabs() {
+async function assignOpenTabs(): Promise<void> {
   const archives = await listArchives()
   const newest = archives.at(-1)
   if (newest === undefined) return
-  const inUse = new Set()
-  for (const { id } of await self.clients.matchAll({ type: 'all', includeUncontrolled: true })) {
+  const inUse = new Set<string>()
+  for (const { id } of await worker.clients.matchAll({ type: 'all', includeUncontrolled: true })) {
     const assigned = await archiveOfTab(id)
     if (assigned === undefined) await assignTab(id, newest)
     inUse.add(assigned ?? newest)
@@ -76,37 +77,39 @@ async function assignOpenTabs() {
  * Chromium does not say which tab loads an iframe. The candidates are the tabs at the referrer's URL, and the user's
  * action came from the focused one. If the candidates have different versions, the iframe gets the newest version.
  */
-async function archiveOfParentTab({ referrer }) {
-  const tabs = (await self.clients.matchAll()).filter(({ url }) => url.split('#')[0] === referrer)
+async function archiveOfParentTab({ referrer }: Request): Promise<string | undefined> {
+  const tabs = (await worker.clients.matchAll()).filter(({ url }) => url.split('#')[0] === referrer)
   const focused = tabs.filter((tab) => tab.focused)
   const archives = await Promise.all((focused.length > 0 ? focused : tabs).map(({ id }) => archiveOfTab(id)))
   return new Set(archives).size === 1 ? archives[0] : undefined
 }
 
-async function respond({ request, clientId, resultingClientId }) {
+async function respond({ request, clientId, resultingClientId }: FetchEvent): Promise<Response> {
   const archive = await (clientId ? archiveOfTab(clientId) : archiveOfParentTab(request))
   // A worker or an iframe is a client of its own, and must get the same version as the tab that starts it.
   if (archive && resultingClientId) await assignTab(resultingClientId, archive).catch(() => {})
   if (clientId && archive === undefined) upToDateClients.add(clientId)
-  const url = fileUrlOf(request)
+  const url = fileUrlOf(request.url)
   // In the precache, the query holds the revision of a file.
   const options = isHashed(url) ? {} : { cacheName: archive ?? PRECACHE, ignoreSearch: archive === undefined }
   return (await caches.match(url, { ...options, ignoreVary: true })) ?? fetch(request)
 }
 
-// A failed copy, for example on a full disk, must not prevent the update.
-self.addEventListener('install', (event) => event.waitUntil(archiveActiveVersion().catch(() => {})))
-self.addEventListener('activate', (event) => {
-  // Earlier releases kept the player in the runtime cache. The other cache belongs to cache-opened-files.js.
-  const replaced = [`workbox-runtime-${scope}`, `opened-files-${scope}`]
-  event.waitUntil(Promise.all([assignOpenTabs(), ...replaced.map((name) => caches.delete(name))]))
-})
-self.addEventListener('fetch', (event) => {
-  const { method, url, destination } = event.request
-  // Workbox answers a reload or a new tab with the newest version.
-  if (destination === 'document') {
-    if (event.resultingClientId) upToDateClients.add(event.resultingClientId)
-  } else if (method === 'GET' && url.startsWith(scope) && !upToDateClients.has(event.clientId)) {
-    event.respondWith(respond(event))
-  }
-})
+/** Keeps the tabs that were opened before a deployment working. */
+export function keepOpenTabs(): void {
+  // A failed copy, for example on a full disk, must not prevent the update.
+  worker.addEventListener('install', (event) => event.waitUntil(archiveActiveVersion().catch(() => {})))
+  worker.addEventListener('activate', (event) => {
+    // Earlier releases kept the player in the runtime cache.
+    const replaced = [`workbox-runtime-${scope}`, OPENED_FILES_CACHE]
+    event.waitUntil(Promise.all([assignOpenTabs(), ...replaced.map((name) => caches.delete(name))]))
+  })
+  worker.addEventListener('fetch', (event) => {
+    // Workbox answers a reload or a new tab with the newest version.
+    if (event.request.destination === 'document') {
+      if (event.resultingClientId) upToDateClients.add(event.resultingClientId)
+    } else if (isRequestForSiteFile(event.request) && !upToDateClients.has(event.clientId)) {
+      event.respondWith(respond(event))
+    }
+  })
+}
