@@ -39,7 +39,8 @@ function runChunks(entry: string, loadChunk: (name: string) => Chunk): void {
   function requireChunk(name: string): object {
     const known = exportsByName.get(name)
     if (known) return known
-    const exports = {}
+    // Exports are getters. V8 inlines them only if no other object with this prototype has a getter of the same name.
+    const exports: object = Object.create({})
     exportsByName.set(name, exports)
     try {
       loadChunk(name)(requireChunk, exports)
