@@ -24,7 +24,7 @@ export function OfflineStatus() {
       <span role="status">{TEXTS[state]}</span>
       {state === 'downloading' && <DownloadProgress />}
       {(state === 'metered' || state === 'failed') && (
-        <Button onClick={downloadForOfflineUse}>Download for offline use (about 7 MB)</Button>
+        <Button onClick={downloadForOfflineUse}>Download for offline use (about 18 MB)</Button>
       )}
     </p>
   )
