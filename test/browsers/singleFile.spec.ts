@@ -8,9 +8,9 @@ import { ENGINES, expect, inEachBrowser, test } from './support/fixtures.ts'
 import { installProbe } from './support/probe.ts'
 
 /** Copies the built file into an empty folder. The probe precedes the Content Security Policy, which would block it. */
-async function copySingleFile(path: string): Promise<URL> {
+async function copySingleFile(path: string, script = `(${installProbe})()`): Promise<URL> {
   const html = await readFile(join(builtWebAppFolder, SINGLE_FILE_NAME), 'utf8')
-  const probe = `<script>(${String(installProbe)})()</script>`
+  const probe = `<script>${script}</script>`
   await writeFile(
     path,
     html.replace('<meta id="policy"', (policy) => probe + policy),
@@ -18,7 +18,24 @@ async function copySingleFile(path: string): Promise<URL> {
   return pathToFileURL(path)
 }
 
+/** The host cannot look into a sandboxed iframe, so the iframe tells it when an element has appeared. */
+function reportElementToHost(selector: string): void {
+  setInterval(() => document.querySelector(selector) && parent.postMessage('shown', '*'), 100)
+}
+
 inEachBrowser(() => {
+  test('in a sandboxed iframe, the single file starts and runs a worker', async ({ app }, testInfo) => {
+    const report = `(${reportElementToHost})(${JSON.stringify(selectors.liveNode('N2', 'down'))})`
+    await copySingleFile(testInfo.outputPath('course.html'), report)
+    await writeFile(
+      testInfo.outputPath('host.html'),
+      `<!doctype html><script>(${installProbe})(); onmessage = () => { document.body.id = 'shown' }</script>
+      <main data-ready="true"><iframe sandbox="allow-scripts" width="1200" height="700" src="course.html#/quorum/live"></iframe></main>`,
+    )
+    await app.open('', { page: pathToFileURL(testInfo.outputPath('host.html')) })
+    await app.waitFor('#shown')
+  })
+
   test('the single file works from the disk, and sends no request', async ({ app }, testInfo) => {
     await app.open('chord/chord-join-50', { page: await copySingleFile(testInfo.outputPath('my course.html')) })
 
