@@ -8,7 +8,7 @@ import { ENGINES, expect, inEachBrowser, test } from './support/fixtures.ts'
 import { installProbe } from './support/probe.ts'
 
 /** Copies the built file into an empty folder. The probe precedes the Content Security Policy, which would block it. */
-async function copySingleFile(path: string, script = `(${installProbe})()`): Promise<URL> {
+async function copySingleFile(path: string, script = `(${String(installProbe)})()`): Promise<URL> {
   const html = await readFile(join(builtWebAppFolder, SINGLE_FILE_NAME), 'utf8')
   const probe = `<script>${script}</script>`
   await writeFile(
@@ -25,11 +25,11 @@ function reportElementToHost(selector: string): void {
 
 inEachBrowser(() => {
   test('in a sandboxed iframe, the single file starts and runs a worker', async ({ app }, testInfo) => {
-    const report = `(${reportElementToHost})(${JSON.stringify(selectors.liveNode('N2', 'down'))})`
+    const report = `(${String(reportElementToHost)})(${JSON.stringify(selectors.liveNode('N2', 'down'))})`
     await copySingleFile(testInfo.outputPath('course.html'), report)
     await writeFile(
       testInfo.outputPath('host.html'),
-      `<!doctype html><script>(${installProbe})(); onmessage = () => { document.body.id = 'shown' }</script>
+      `<!doctype html><script>(${String(installProbe)})(); onmessage = () => { document.body.id = 'shown' }</script>
       <main data-ready="true"><iframe sandbox="allow-scripts" width="1200" height="700" src="course.html#/quorum/live"></iframe></main>`,
     )
     await app.open('', { page: pathToFileURL(testInfo.outputPath('host.html')) })

@@ -13,6 +13,8 @@ test.use({ fresh: true })
 
 const SINGLE_FILE = pathToFileURL(resolve('dist/clusterscope.html')).href
 const { answers } = JSON.parse(releasedStorage['clusterscope.assignmentWork.assignment-chord/s1'])
+/** The stored headline continues with a formula. */
+const FIRST_HEADLINE_START = /"claim":"([^$]+)/.exec(releasedStorage['clusterscope.draft.1898300802-3111935407'])[1]
 
 for (const [place, app] of Object.entries({ 'on the site': './', 'in the single file': SINGLE_FILE })) {
   test(`both drafts and all nine answers that version 1.0 stored open ${place}`, async ({ page }) => {
@@ -24,7 +26,7 @@ for (const [place, app] of Object.entries({ 'on the site': './', 'in the single 
     if (app === SINGLE_FILE) await enterPassword(page)
 
     await teachPage.edit(teachPage.draft(page, 'Stored lecture')).click()
-    await expect(editor.preview(page).locator('main')).toContainText('A lookup takes')
+    await expect(editor.preview(page).locator('main')).toContainText(FIRST_HEADLINE_START)
     await teachPage.open(page).click()
     await teachPage.edit(teachPage.draft(page, 'Stored assignment')).click()
     await expect(assignmentEditor.points(page)).toHaveValue('2.5')

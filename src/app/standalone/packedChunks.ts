@@ -81,7 +81,7 @@ export function startPackedApp(app: string): void {
     const scripts = (index.packsOfWorker[name] ?? []).map(
       (i) => (packBlobs[i] ??= new Blob([unpackBytes(packs[i] ?? '')])),
     )
-    const start = `(${runChunks})('${index.workerEntry}', (name) => packedChunks[name])`
+    const start = `(${String(runChunks)})('${index.workerEntry}', (name) => packedChunks[name])`
     return new Blob(['self.packedChunks = {};', ...scripts, start], { type: 'text/javascript' })
   }
 

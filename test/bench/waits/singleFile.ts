@@ -24,7 +24,7 @@ export const SINGLE_FILE_WAIT: Wait = {
     withLaptop(build, async (page) => {
       await page.addInitScript(watchForFigure, FIGURE)
       await slowDownCpu(page)
-      await page.goto(`${pathToFileURL(join(build.folder, 'dist', SINGLE_FILE_NAME))}#/chord/chord-join-50`)
+      await page.goto(`${pathToFileURL(join(build.folder, 'dist', SINGLE_FILE_NAME)).href}#/chord/chord-join-50`)
       return page.evaluate<number>('figurePainted_ms')
     }),
 }

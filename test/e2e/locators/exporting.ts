@@ -47,3 +47,6 @@ export const exportedLecture = {
 
 /** A part of the remark with which a projected exercise leaves out its figure or rows. */
 export const OMITTED_DETAIL_TEXT = 'does not fit'
+
+/** The single file's own message, before the app has started. */
+export const startFailure = (scope: Scope) => scope.getByRole('alert').filter({ hasText: 'could not start' })

@@ -14,7 +14,9 @@ function cacheWholeSite(): void {
   // Routes are in the URL fragment, so the page has a single path and only its query string can vary.
   precacheAndRoute(self.__WB_MANIFEST, { ignoreURLParametersMatching: [/./] })
   // A page sends this message when the user accepts a new version.
-  worker.addEventListener('message', ({ data }) => data?.type === 'SKIP_WAITING' && worker.skipWaiting())
+  worker.addEventListener('message', ({ data }) => {
+    if (data?.type === 'SKIP_WAITING') void worker.skipWaiting()
+  })
 }
 
 if (isWholeSiteUrl(location.href)) cacheWholeSite()
