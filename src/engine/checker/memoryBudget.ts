@@ -44,6 +44,11 @@ export class MemoryBudget {
     this.#freeBytes += bytes
   }
 
+  /** Allows this many MB in addition to the memory that is already in use. */
+  setLimit(megabytes: number): void {
+    this.#freeBytes = megabytes * BYTES_PER_MB
+  }
+
   /**
    * Turns off the memory limit. Called once a violation is found, so that building the counterexample cannot fail for
    * lack of memory.

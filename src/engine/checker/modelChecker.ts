@@ -113,13 +113,17 @@ export class ModelChecker<S, M, T, C> {
   /** Why the liveness property was undecided in the latest state, such as "no job yet". */
   #undecidedReason: string | undefined
   #isOutOfMemory = false
+  /** The argument of the latest call of `search`. */
+  #shouldPause: (() => boolean) | undefined
 
   /**
    * Throws a MemoryLimitError if the first state alone exceeds the memory limit.
    *
    * @param onWork called often, also during construction. It may throw a MemoryLimitError to end the search.
+   * @param sharedSpace the state space of an earlier search with the same query. This search reuses its cached handler
+   * results and its memory budget.
    */
-  constructor(query: ModelCheckQuery<S, M, T, C>, onWork?: () => void) {
+  constructor(query: ModelCheckQuery<S, M, T, C>, onWork?: () => void, sharedSpace?: StateSpace<S, M, T, C>) {
     const { protocol, scenario, property, bounds } = query
     const checked = propertySuiteOf(protocol, scenario).properties.filter(({ name, kind, isEndCondition }) =>
       property === undefined ? kind === 'always' || isEndCondition : name === property,
@@ -130,10 +134,10 @@ export class ModelChecker<S, M, T, C> {
     this.#unchecked = namesOfItems(endConditions)
     this.#query = query
     this.#bounds = { ...DEFAULT_MODEL_CHECK_BOUNDS, ...bounds }
-    this.#memory = new MemoryBudget(this.#bounds.memory, onWork)
+    this.#memory = sharedSpace?.stateCodec.nodeTransitions.memory ?? new MemoryBudget(this.#bounds.memory, onWork)
     this.#seen = new VisitedStateSet(this.#memory)
     this.#queue = new StateQueue(this.#memory)
-    const space = createStateSpace(query, this.#memory)
+    const space = sharedSpace ?? createStateSpace(query, this.#memory)
     const { spec, script, stateCodec, successors, symmetry } = space
     this.#script = script
     this.#stateCodec = stateCodec
@@ -172,6 +176,7 @@ export class ModelChecker<S, M, T, C> {
    */
   search(shouldPause?: () => boolean): ModelCheckResult {
     if (this.#isOutOfMemory) return this.#result('bounded', 'memory')
+    this.#shouldPause = shouldPause
     try {
       return this.#search(shouldPause)
     } catch (error) {
@@ -240,24 +245,33 @@ export class ModelChecker<S, M, T, C> {
     const isShortest = (this.#ample === undefined && typeof place === 'number') || path.length === 0
     this.#counterexample = createCounterexample(this.#space, path, property, isShortest)
     if (isShortest) return
-    const bounds = boundsForShortestTraceSearch(this.#bounds)
-    const exact = new ModelChecker({ ...this.#query, bounds, skipsAmpleSets: true })
-    let result = exact.search(() => true)
-    for (; result.outcome === 'unfinished'; result = exact.search(() => true)) yield
+    let shortest = path
+    // Shortening removes transitions and checks whether the path still reaches a violating state. That does not work
+    // for a liveness property, because one state cannot show that the property stays false.
+    const isSafety = this.#liveness === undefined
+    if (isSafety) {
+      const isViolation = (row: StateVector) => this.#findFalse(row) === property
+      for (shortest of shortenCounterexamplePath(path, this.#space, this.#enabled, isViolation)) yield
+      this.#counterexample = createCounterexample(this.#space, shortest, property, false)
+    }
+    // Only a shorter counterexample is an improvement, so the second search can skip its last and largest level. The
+    // exception is a random run, whose order of events is harder to follow than that of a breadth-first search.
+    const maxDepth = isSafety && typeof place === 'number' ? shortest.length - 1 : undefined
+    const bounds = boundsForShortestTraceSearch(this.#bounds, maxDepth)
+    this.#memory.setLimit(bounds.memory)
+    const exact = new ModelChecker({ ...this.#query, bounds, skipsAmpleSets: true }, undefined, this.#space)
+    let result = exact.search(this.#shouldPause)
+    for (; result.outcome === 'unfinished'; result = exact.search(this.#shouldPause)) yield
+    this.#memory.removeLimit()
     if (exact.#counterexample !== undefined) {
       this.#counterexample = exact.#counterexample
       this.#violation = exact.#violation
       return
     }
-    // The code below removes transitions and checks whether the path still reaches a violating state. That does not
-    // work for a liveness property, because one state cannot show that the property stays false.
-    if (this.#liveness !== undefined) return
-    const isViolation = (row: StateVector) => this.#findFalse(row) === property
-    let shortest: readonly TakenTransition[] = path
-    for (shortest of shortenCounterexamplePath(path, this.#space, this.#enabled, isViolation)) yield
     // The search without ample sets found no violation within `result.depth` transitions. So no counterexample can be
     // shorter than `result.depth + 1` transitions.
-    this.#counterexample = createCounterexample(this.#space, shortest, property, shortest.length <= result.depth + 1)
+    if (isSafety && shortest.length <= result.depth + 1)
+      this.#counterexample = createCounterexample(this.#space, shortest, property, true)
   }
 
   /** Starts the full expansion of a state that breaks the cycle proviso. Returns false if there is no such state. */

@@ -13,10 +13,15 @@ const SHORTEST_SEARCH_LIMITS = { states: 30_000, memory: 100 } as const
 /**
  * Returns the bounds of the second search, which looks for a shortest counterexample after the first search has found
  * one that may be longer.
+ *
+ * @param depth the length of the longest counterexample that would be an improvement.
  */
-export const boundsForShortestTraceSearch = (bounds: ModelCheckBounds): ModelCheckBounds => ({
+export const boundsForShortestTraceSearch = (
+  bounds: ModelCheckBounds,
+  depth = DEFAULT_MODEL_CHECK_BOUNDS.depth,
+): ModelCheckBounds => ({
   ...bounds,
-  depth: DEFAULT_MODEL_CHECK_BOUNDS.depth,
+  depth,
   states: SHORTEST_SEARCH_LIMITS.states,
   memory: Math.min(SHORTEST_SEARCH_LIMITS.memory, bounds.memory),
 })

@@ -58,6 +58,14 @@ describe('ample sets', () => {
     expect(found.mayNotBeShortest).toBeUndefined()
   })
 
+  test('the search for a shortest counterexample reuses the handler results of the first search', () => {
+    const receivers: string[] = []
+    const role = { onMessage: (_state, _message, _from, ctx) => void receivers.push(ctx.self) }
+    const result = new ModelChecker(queryOf({ ...five, words: ['x', 'y'], limit: 2, role })).search()
+    expect(result).toMatchObject({ outcome: 'violated', depth: 2 })
+    expect(receivers.toSorted()).toEqual(five.others)
+  })
+
   test('if the search for a shortest counterexample is too large, the result says so', { tags: ['slow'] }, () => {
     const query = queryOf({ others: namesOf(30), words: 'uvwxyz'.split(''), limit: 6, reduction: { ampleSet } })
     const { depth, mayNotBeShortest, summary, counterexample } = runModelCheck(query)
