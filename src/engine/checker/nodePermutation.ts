@@ -16,12 +16,8 @@ export class NodePermutation<S, M, T, C> {
   readonly #names: ReadonlyMap<Address, Address>
   readonly #cells: NodeTransitionCache<S, M, T, C>
   readonly #histories: OperationHistoryTable
-  /** Caches for node snapshots (`cells`), handler inputs and histories. Each maps an id to the permuted value's id. */
-  readonly #known: Record<'cells' | 'inputs' | 'histories', (number | undefined)[]> = {
-    cells: [],
-    inputs: [],
-    histories: [],
-  }
+  /** Maps the id of a handler input to the id of the permuted input. */
+  readonly #inputs: (number | undefined)[] = []
   /** The index of each node after the permutation. */
   readonly nodeIndices: readonly number[]
 
@@ -42,17 +38,13 @@ export class NodePermutation<S, M, T, C> {
   }
 
   cell(number: number): number {
-    return this.#known.cells[number] ?? remember(this.#known.cells, number, this.#permuteCell(number))
-  }
-
-  #permuteCell(number: number): number {
     const { state, timers, ...rest } = this.#cells.snapshots.get(number)
     const renamed = timers.map((timer) => this.input(timer))
     return this.#cells.numberOf({ ...rest, state: this.#rename(state) as S | undefined, timers: renamed })
   }
 
   input(number: number): number {
-    return this.#known.inputs[number] ?? remember(this.#known.inputs, number, this.#permuteInput(number))
+    return this.#inputs[number] ?? remember(this.#inputs, number, this.#permuteInput(number))
   }
 
   #permuteInput(number: number): number {
@@ -63,10 +55,6 @@ export class NodePermutation<S, M, T, C> {
   }
 
   history(number: number): number {
-    return this.#known.histories[number] ?? remember(this.#known.histories, number, this.#permuteHistory(number))
-  }
-
-  #permuteHistory(number: number): number {
     const { entries } = this.#histories.get(number)
     return this.#histories.numberOf(
       entries.map(({ operation, ...rest }) => ({
@@ -97,7 +85,8 @@ export class NodePermutation<S, M, T, C> {
 
 const byText = (a: unknown, b: unknown) => (String(a) < String(b) ? -1 : 1)
 
-function remember(known: (number | undefined)[], number: number, permuted: number): number {
+/** Stores the permuted form of the value with this id in a cache, and returns it. */
+export function remember<V>(known: (V | undefined)[], number: number, permuted: V): V {
   // Fill the skipped indices, because JavaScript engines store an array with large holes as a slow hash table.
   while (known.length < number) known.push(undefined)
   known[number] = permuted

@@ -59,6 +59,11 @@ export class OperationHistoryTable {
     return this.#known.get(history)
   }
 
+  /** Returns the part of a history that distinguishes it from other histories. */
+  keyOf(history: number): unknown {
+    return this.#known.keyOf(history)
+  }
+
   /** Whether an operation at this node has not yet returned. */
   isBusy(history: number, node: Address): boolean {
     return this.get(history).busyNodes.includes(node)

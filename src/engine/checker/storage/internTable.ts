@@ -38,6 +38,10 @@ export class ValueInterningTable<V> {
     return this.values.push(value) - 1
   }
 
+  keyOf(number: number): unknown {
+    return this.#keys[number]
+  }
+
   get(number: number): V {
     return this.values[number] as V
   }
