@@ -16,16 +16,31 @@ export const capitalize = (text: string): string => text.charAt(0).toUpperCase()
 export const splitCamelCase = (name: string): string =>
   name.replaceAll(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`)
 
-const NUMBER_FORMAT = new Intl.NumberFormat('en')
+// The first `Intl` object of a process takes about 15 ms to create, so each one is created at its first use.
+let numberFormat: Intl.NumberFormat | undefined
+let ordinalRules: Intl.PluralRules | undefined
+let listFormat: Intl.ListFormat | undefined
 
 /** Formats a number with thousands separators: "12,000". */
-export const formatWithSeparators = (value: number | bigint): string => NUMBER_FORMAT.format(value)
+export function formatWithSeparators(value: number | bigint): string {
+  // Nearly every command formats a count, which needs no `Intl` object.
+  if (Number.isSafeInteger(value)) return String(value).replace(/\B(?=(\d{3})+$)/g, ',')
+  numberFormat ??= new Intl.NumberFormat('en')
+  return numberFormat.format(value)
+}
 
-const ORDINAL_RULES = new Intl.PluralRules('en', { type: 'ordinal' })
 const ORDINAL_SUFFIXES: PhraseTable = { one: 'st', two: 'nd', few: 'rd', other: 'th' }
 
 /** Formats a position as "1st", "2nd", "3rd" and so on. */
-export const formatOrdinal = (position: number) => `${position}${ORDINAL_SUFFIXES[ORDINAL_RULES.select(position)]}`
+export function formatOrdinal(position: number): string {
+  ordinalRules ??= new Intl.PluralRules('en', { type: 'ordinal' })
+  return `${position}${ORDINAL_SUFFIXES[ordinalRules.select(position)]}`
+}
 
 /** The British format has no comma before "and": "N1, N2 and N3". */
-export const LIST_WITHOUT_SERIAL_COMMA = new Intl.ListFormat('en-GB')
+export const LIST_WITHOUT_SERIAL_COMMA = {
+  format(items: Iterable<string>): string {
+    listFormat ??= new Intl.ListFormat('en-GB')
+    return listFormat.format(items)
+  },
+}

@@ -2,11 +2,9 @@ import { isMessageAction } from '../../engine/run/commonActions.ts'
 import { withoutGuessedSubjects } from '../../engine/scenario/guessedSubjects.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { haveSameJsonText } from '../../engine/text/canonical.ts'
-import { capitalize } from '../../engine/text/plural.ts'
+import { capitalize, LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import { findPseudocodeLine } from '../stepSentence.ts'
 import type { AnyProtocol } from './labStory.ts'
-
-const LIST = new Intl.ListFormat('en-GB')
 
 /** The scenario schema rejects longer titles. */
 const MAX_TITLE_LENGTH = 120
@@ -40,7 +38,10 @@ export function withTitleDescribingEdits(protocol: AnyProtocol, edited: Scenario
     return { ...edited, title: `${from} with your actions`, summary: `This is ${from} with your own actions added.` }
   }
   // A symbol, as in "k = 3", and a name, as in "w1", keep their case.
-  const whole = `${LIST.format(changes.map(({ now }) => now))} in ${from}`.replace(/^[a-z]+ (?!=)/, capitalize)
+  const whole = `${LIST_WITHOUT_SERIAL_COMMA.format(changes.map(({ now }) => now))} in ${from}`.replace(
+    /^[a-z]+ (?!=)/,
+    capitalize,
+  )
   return {
     ...edited,
     title: whole.length <= MAX_TITLE_LENGTH ? whole : `${changes.length} changes in ${from}`,
@@ -57,7 +58,12 @@ export function hasEditedCode({ display }: AnyProtocol, edited: Scenario, origin
 function formatChanges(changes: readonly ParameterChange[], { without = [] }: Scenario): string {
   const lacking = changes.filter(({ name }) => without.includes(name)).map(formatChange)
   const having = changes.filter(({ name }) => !without.includes(name)).map(formatChange)
-  return [having.length > 0 && `with ${LIST.format(having)}`, LIST.format(lacking)].filter(Boolean).join(', and ')
+  return [
+    having.length > 0 && `with ${LIST_WITHOUT_SERIAL_COMMA.format(having)}`,
+    LIST_WITHOUT_SERIAL_COMMA.format(lacking),
+  ]
+    .filter(Boolean)
+    .join(', and ')
 }
 
 /** Returns the lines of code that the original disables or mutates and that the edit has restored. */
