@@ -5,6 +5,29 @@ import { toModulePath } from './scripts/modulePath.ts'
 
 const INTERPRETER = '@jitl/quickjs-wasmfile-release-sync'
 
+/** Every command loads these modules. They must not import Node.js modules, because the library shares their file. */
+const STARTUP_MODULES = [
+  'engine/checker/codeError',
+  'engine/kernel/runLimit',
+  'engine/run/violations',
+  'engine/scenario/parse',
+  'engine/text/didYouMean',
+  'engine/version',
+  'library/packageFiles',
+  'library/protocolScenario',
+  'loading/decodeText',
+  'protocols/collections',
+]
+const ENGINE_MODULES = [
+  'engine/run/simulation',
+  'library/explainScenario',
+  'library/loadScenario',
+  'library/modelCheckScenario',
+]
+
+const isOneOf = (modules: readonly string[]) => (id: string) =>
+  modules.some((name) => toModulePath(id).endsWith(`/src/${name}.ts`))
+
 /** Emits the library's type declarations. The given files must import types only from each other. */
 function emitDeclarations(files: Readonly<Record<string, string>>): Plugin {
   return {
@@ -89,7 +112,18 @@ export default defineConfig({
         library: 'src/index.ts',
         countThread: 'src/cli/wordCountWorker.ts',
       },
-      output: { entryFileNames: '[name].js', chunkFileNames: '[name].js' },
+      output: {
+        entryFileNames: '[name].js',
+        chunkFileNames: '[name].js',
+        // Node.js loads many small files slowly. So the modules that most commands need share two
+        // files, instead of about 70. Each group includes the imports of the modules that it names.
+        codeSplitting: {
+          groups: [
+            { name: 'startup', test: isOneOf(STARTUP_MODULES), priority: 1 },
+            { name: 'engine', test: isOneOf(ENGINE_MODULES) },
+          ],
+        },
+      },
     },
   },
 })
