@@ -1,5 +1,6 @@
+import assert from 'node:assert/strict'
 import { spawnSync } from 'node:child_process'
-import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { NoteFigure } from './measure.ts'
@@ -11,6 +12,7 @@ import {
   type QuorumModel,
   type TimedVerdict,
 } from './quorumModel.ts'
+import { runClusterscopeTimed, runTimed } from './runTimed.ts'
 
 const MODELS: readonly QuorumModel[] = [
   { readers: 2, hasWriteBack: true },
@@ -20,28 +22,16 @@ const MODELS: readonly QuorumModel[] = [
 /** Optimization shortens SPIN's search but lengthens its compilation, so each level is tried and the best counts. */
 const OPTIMIZATION_FLAGS = ['-O0', '-O1', '-O2']
 
-/** Runs a command, and returns its output and the CPU time of all its processes and threads. */
-function runTimed(folder: string, command: string, ...args: string[]): { output: string; seconds: number } {
-  const script = 'TIMEFORMAT="%U %S"; time "$@"'
-  const options = { cwd: folder, encoding: 'utf8', env: { ...process.env, LC_ALL: 'C' } } as const
-  const { stdout, stderr, status } = spawnSync('bash', ['-c', script, 'bash', command, ...args], options)
-  const [, user, system] = /([\d.]+) ([\d.]+)\n$/.exec(stderr) ?? []
-  // Clusterscope exits with status 1 if it finds a violation.
-  const hasFailed = status !== 0 && !(status === 1 && command === process.execPath)
-  if (hasFailed || user === undefined) throw new Error(`${command} failed:\n${stdout}${stderr}`)
-  return { output: stdout, seconds: Number(user) + Number(system) }
-}
-
 interface SpinVerdict extends TimedVerdict {
   readonly details: string
 }
 
 function checkWithSpin(folder: string, { readers, hasWriteBack }: QuorumModel, optimization: string): SpinVerdict {
   const definitions = [`-DREADERS=${readers}`, `-DWRITE_BACK=${Number(hasWriteBack)}`]
-  const generation = runTimed(folder, 'spin', ...definitions, '-a', 'model.pml')
+  const generation = runTimed(folder, ['spin', ...definitions, '-a', 'model.pml'])
   // SAFETY and NOFAIR leave out the code for liveness, and -w20 avoids clearing a needlessly large hash table.
-  const compilation = runTimed(folder, 'gcc', optimization, '-w', '-DSAFETY', '-DNOFAIR', '-o', 'pan', 'pan.c')
-  const { output, seconds } = runTimed(folder, './pan', '-n', '-w20')
+  const compilation = runTimed(folder, ['gcc', optimization, '-w', '-DSAFETY', '-DNOFAIR', '-o', 'pan', 'pan.c'])
+  const { output, seconds } = runTimed(folder, ['./pan', '-n', '-w20'])
   const isComplete = output.includes('errors: 0') && !/Search not completed|depth too small/.test(output)
   const steps = { generation: generation.seconds, [`gcc ${optimization}`]: compilation.seconds, search: seconds }
   return {
@@ -54,17 +44,20 @@ function checkWithSpin(folder: string, { readers, hasWriteBack }: QuorumModel, o
   }
 }
 
-function checkWithClusterscope(folder: string, model: QuorumModel): TimedVerdict {
-  writeFileSync(join(folder, 'model.json'), formatQuorumScenario(model))
-  const args = ['lib/clusterscope.js', 'check', 'model.json', '--property', QUORUM_MODEL_PROPERTY]
-  const { output, seconds } = runTimed(folder, process.execPath, ...args)
+/** Checks a model with the command line in `checkout/lib`, and throws if the verdict is wrong. */
+export function checkWithClusterscope(checkout: string, model: QuorumModel): TimedVerdict {
+  const args = ['check', '-', '--property', QUORUM_MODEL_PROPERTY]
+  const { output, seconds } = runClusterscopeTimed(checkout, args, formatQuorumScenario(model))
   const { outcome, states } = JSON.parse(output) as TimedVerdict
+  assert.equal(outcome, expectedOutcomeOf(model))
   return { outcome, states, seconds }
 }
 
+const expectedOutcomeOf = ({ hasWriteBack }: QuorumModel) => (hasWriteBack ? 'holds' : 'violated')
+
 /** Builds the command line as users install it. Like the installation of SPIN, this step is not timed. */
 function buildCommandLine(folder: string): void {
-  runTimed('.', 'npm', 'run', 'build:lib', '--', '--outDir', join(folder, 'lib'))
+  runTimed('.', ['npm', 'run', 'build:lib', '--', '--outDir', join(folder, 'lib')])
   copyFileSync('package.json', join(folder, 'package.json'))
 }
 
@@ -82,9 +75,7 @@ export function benchmarkAgainstSpin(note: NoteFigure): void {
       const spin = OPTIMIZATION_FLAGS.map((flag) => checkWithSpin(folder, model, flag)).reduce((best, next) =>
         next.seconds < best.seconds ? next : best,
       )
-      const expected = model.hasWriteBack ? 'holds' : 'violated'
-      if (checker.outcome !== expected || spin.outcome !== expected)
-        throw new Error(`Expected ${expected}, but Clusterscope says ${checker.outcome} and SPIN says ${spin.outcome}`)
+      assert.equal(spin.outcome, expectedOutcomeOf(model))
       const ratio = checker.seconds / spin.seconds
       const rows = [
         describeQuorumModel(model),

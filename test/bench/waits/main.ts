@@ -1,13 +1,20 @@
 import { join, resolve } from 'node:path'
 import { median, type NoteFigure } from '../measure.ts'
 import { withBuiltPage, withServedSite } from '../page.ts'
+import { COMMAND_LINE_WAITS } from './commandLine.ts'
 import { EXPORT_WAITS } from './exports.ts'
 import { PAGE_WAITS } from './pages.ts'
 import { RUN_PAGE_WAITS } from './runPage.ts'
 import { SINGLE_FILE_WAIT } from './singleFile.ts'
 import type { Build, Wait } from './wait.ts'
 
-const WAITS: readonly Wait[] = [SINGLE_FILE_WAIT, ...EXPORT_WAITS, ...RUN_PAGE_WAITS, ...PAGE_WAITS]
+const WAITS: readonly Wait[] = [
+  SINGLE_FILE_WAIT,
+  ...EXPORT_WAITS,
+  ...RUN_PAGE_WAITS,
+  ...PAGE_WAITS,
+  ...COMMAND_LINE_WAITS,
+]
 
 /** Alternates between the builds, so that a change in the machine's load affects both. */
 async function compareBuilds(note: NoteFigure, wait: Wait, all: readonly Build[]): Promise<void> {
