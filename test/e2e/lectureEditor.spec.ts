@@ -300,6 +300,14 @@ test('a shared link opens the lecture, and a second tab follows the edits', asyn
   await expect(tab.getByRole('heading', { level: 1 })).toHaveText(SAMPLE.title)
 })
 
+test('the last typed character survives a reload that follows it at once', async ({ page }) => {
+  await openSample(page)
+  await editor.lectureTitle(page).clear()
+  await page.keyboard.type('Typed quickly')
+  await page.reload()
+  await expect(editor.lectureTitle(page)).toHaveValue('Typed quickly')
+})
+
 test('presenting a draft uses full screen, and the end of full screen returns to the editor', async ({ page }) => {
   await allowFullScreen(page)
   await openSample(page)

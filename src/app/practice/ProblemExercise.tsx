@@ -16,6 +16,7 @@ import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { SegmentedControl } from '../../ui/controls/SegmentedControl.tsx'
 import { ExerciseSection } from '../../ui/exercise/ExercisePage.tsx'
+import { useValueAfterTyping } from '../../ui/hooks/useValueAfterTyping.ts'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { usePageState } from '../../ui/page/usePageState.ts'
 import { flushUrlState } from '../../ui/page/useUrlState.ts'
@@ -27,7 +28,6 @@ import { ProblemSheet } from './ProblemSheet.tsx'
 import { ProblemText } from './ProblemText.tsx'
 import { ProblemValuesForm } from './ProblemValuesForm.tsx'
 import { findFinalTry, NO_TRIES, type ProblemTries } from './practiceProgress.ts'
-import { useValueAfterTyping } from './useValueAfterTyping.ts'
 
 const OwnProblemActions = lazyComponent(async () => (await import('./own/OwnProblemActions.tsx')).OwnProblemActions)
 

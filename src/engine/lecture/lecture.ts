@@ -136,8 +136,14 @@ const SCREEN_MARKS: Record<ScreenKind, object> = {
 const STOP_MARKS: Record<StopKind, object> = { run: {}, page: {}, text: { text: true }, practice: {}, pdf: {} }
 
 /** Keeps the order of the fields, because links and hashes depend on it. */
-const replaceKind = (value: object, marks: object): object =>
-  Object.fromEntries(Object.entries(value).flatMap((field) => (field[0] === 'kind' ? Object.entries(marks) : [field])))
+function replaceKind(value: object, marks: object): object {
+  const replaced: Record<string, unknown> = {}
+  for (const [name, field] of Object.entries(value)) {
+    if (name === 'kind') Object.assign(replaced, marks)
+    else replaced[name] = field
+  }
+  return replaced
+}
 
 export function keyStepWithoutKind(keyStep: LectureKeyStep): ScenarioKeyStep {
   const fields: { choices?: unknown } = replaceKind(keyStep, SCREEN_MARKS[keyStep.kind])

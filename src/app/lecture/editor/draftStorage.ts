@@ -12,8 +12,8 @@ import {
   listLectureDrafts,
   plainDraftStore,
 } from './draftList.ts'
-import { draftToLecture, type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
-import { truncateOverlongFields } from './model/longTexts.ts'
+import { type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
+import { draftToTruncatedLecture } from './model/longTexts.ts'
 
 /** Each tab remembers its own draft, so that two tabs can edit two lectures. */
 const OPEN_DRAFT_KEY = 'clusterscope.openDraft'
@@ -41,7 +41,7 @@ export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): 
     isEdited,
     ...(draft.assignment && { assignmentId: draft.id }),
   }
-  const { lecture, longTexts } = truncateOverlongFields(draftToLecture(draft))
+  const { lecture, longTexts } = draftToTruncatedLecture(draft)
   const content = { file: lectureToJsonValue(lecture), originalClaims: listOriginalHeadlines(draft), longTexts }
   const isStored = (draft.assignment ? lectureDraftStore : plainDraftStore).write(id, content, isEdited, REFUSAL_NOTICE)
   storeDraftList([entry, ...otherEntries(id)])

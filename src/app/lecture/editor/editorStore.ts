@@ -1,7 +1,4 @@
 import { create } from 'zustand'
-import { serializeLecture } from '../../../engine/lecture/lecture.ts'
-import { findKeyStepErrors } from '../../../loading/lectureKeyStepErrors.ts'
-import { parseLectureFile } from '../../../loading/readLecture.ts'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { listLectureDrafts } from './draftList.ts'
@@ -10,8 +7,8 @@ import { type KeyStepChange, updateDraftKeyStep } from './model/draftEdits.ts'
 import { formatDraftError } from './model/draftErrors.ts'
 import { type DraftChangeKind, keepEarlierVersions } from './model/earlierVersions.ts'
 import { type EditorTerms, getEditorTerms } from './model/editorTerms.ts'
-import { type DraftItemId, draftToLecture, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
-import { truncateOverlongFields } from './model/longTexts.ts'
+import { type DraftItemId, type LectureDraft, listDraftStops } from './model/lectureDraft.ts'
+import { findDraftErrors, findErrorsAfterTyping } from './model/validateDraft.ts'
 
 interface Snapshot {
   readonly draft: LectureDraft
@@ -101,12 +98,7 @@ export function editDraft(change: (draft: LectureDraft) => LectureDraft, options
   if (draft === undefined) return false
   const changed = change(draft)
   if (changed === draft) return false
-  const parsed = parseLectureFile(serializeLecture(truncateOverlongFields(draftToLecture(changed)).lecture))
-  const errors = parsed.ok
-    ? parsed.file.sections.flatMap(({ stops }, i) =>
-        stops.flatMap((stop, j) => findKeyStepErrors(stop, `sections[${i}].stops[${j}]`, changed.assignment)),
-      )
-    : parsed.errors
+  const errors = options.typedField === undefined ? findDraftErrors(changed) : findErrorsAfterTyping(draft, changed)
   if (errors.length > 0) {
     showErrorNotice(
       'Could not make this change',

@@ -4,6 +4,7 @@ import { listLectureDrafts } from '../../../../src/app/lecture/editor/draftList.
 import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
 import {
   editDraft,
+  editKeyStep,
   redoDraftEdit,
   startDraft,
   undoDraftEdit,
@@ -52,6 +53,32 @@ test('an edit that would make the file invalid is refused with the limit in plai
   expect(editDraft((old) => ({ ...old, sections }))).toBe(false)
   expect(editor().draft).toBe(draft)
   expect(useNotices.getState().notices[0].lines[0]).toBe('Sections: the limit is 50 sections.')
+})
+
+test('a key is stored at once, and leaves the other stops and sections as they are', () => {
+  const { draft, draftId } = editor()
+  editKeyStep(idOf(draft, '4'), { claim: '4x' }, 'headline')
+  expect(JSON.parse(readStoredDraft(draftId).fileText).sections[0].stops[1].beats[0].claim).toBe('4x')
+  expect(editor().draft.sections[0].stops[0]).toBe(draft.sections[0].stops[0])
+  expect(editor().draft.sections[2]).toBe(draft.sections[2])
+})
+
+test('typing is refused with the same error as any other edit', () => {
+  const { draft } = editor()
+  const errorOf = (typedField?: string) => {
+    useNotices.setState({ notices: [] })
+    expect(editKeyStep(idOf(draft, '4'), { at: 'x'.repeat(100_000) }, typedField)).toBe(false)
+    return useNotices.getState().notices[0].lines
+  }
+  expect(errorOf('field')).toEqual(errorOf())
+})
+
+test('typing cannot make a lecture larger than a file may be', () => {
+  const { draft } = editor()
+  const scenario = { lab: 'chord', actions: [], title: 'x'.repeat(LECTURE_LIMITS.characters) }
+  const large = { ...draft.sections[2], stops: [{ ...draft.sections[2].stops[0], scenario }] }
+  useLectureEditor.setState({ draft: { ...draft, sections: draft.sections.with(2, large) } })
+  expect(editKeyStep(idOf(draft, '4'), { claim: '4x' }, 'headline')).toBe(false)
 })
 
 test('texts that are too long are kept and stored, beside a valid file', () => {

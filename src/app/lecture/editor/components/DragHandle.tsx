@@ -111,20 +111,21 @@ function scrollNearEdge(list: Element | null, y: number): void {
   else if (y > bottom - SCROLL_MARGIN_PX) list.scrollTop += SCROLL_STEP_PX
 }
 
-/** Returns the props of the button that selects a row. The up and down arrow keys select its neighbors in `ids`. */
+/** Returns the props of the button that selects a row. The up and down arrow keys select its neighbors. */
 export function getSelectRowButtonProps(
-  ids: readonly DraftItemId[],
   id: DraftItemId,
-  selected: DraftItemId | undefined,
+  isSelected: boolean,
+  listIdsOfRows: () => readonly DraftItemId[],
 ) {
   return {
     'data-select': id,
-    'aria-current': id === selected,
+    'aria-current': isSelected,
     'aria-describedby': 'outline-keys',
-    tabIndex: id === selected ? 0 : -1,
+    tabIndex: isSelected ? 0 : -1,
     onClick: () => selectDraftItem(id),
     onKeyDown(event: KeyboardEvent) {
       const direction = VERTICAL_ARROW_DIRECTIONS[event.key]
+      const ids = listIdsOfRows()
       const next = direction && ids[ids.indexOf(id) + direction]
       if (next === undefined) return
       event.preventDefault()

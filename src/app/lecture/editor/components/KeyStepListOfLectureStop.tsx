@@ -55,7 +55,7 @@ export function KeyStepListOfLectureStop({ section, stop, current, analysis }: P
       <ol aria-label={title}>
         {stop.beats.map((keyStep, i) => {
           const { id } = keyStep
-          const button = getSelectRowButtonProps(ids, id, current.id)
+          const button = getSelectRowButtonProps(id, id === current.id, () => ids)
           const problem = describeKeyStepProblem(section, keyStep, analysis)
           return (
             <li key={id} className={styles.row} data-item={id} data-key-step-row>

@@ -1,4 +1,4 @@
-import { type ComponentProps, useEffect, useRef } from 'react'
+import { memo, useEffect, useRef } from 'react'
 import { type AssignmentItem, listAssignmentItems } from '../../../../assignments/items.ts'
 import { countNonOptionalLectureStops, listLectureScreens } from '../../../../engine/lecture/lecture.ts'
 import { findById, idsOfItems } from '../../../../engine/text/collections.ts'
@@ -8,7 +8,7 @@ import type { AssignmentProblems } from '../../../assignments/teacher/useAssignm
 import { LectureStopThumbnail } from '../../StopThumbnail.tsx'
 import { estimateLectureMinutes, MINUTES_PER_LECTURE_SCREEN } from '../../speaker/schedule.ts'
 import { formatTitleOrUntitled } from '../draftList.ts'
-import { editDraft, useEditorTerms } from '../editorStore.ts'
+import { editDraft, useEditorTerms, useLectureEditor } from '../editorStore.ts'
 import { listOutlineItems, setDraftSectionIncluded, updateDraftStop } from '../model/draftEdits.ts'
 import {
   type DraftItemId,
@@ -29,20 +29,26 @@ interface Props {
   readonly problems: AssignmentProblems
 }
 
+/** The order is read when an arrow key is pressed, so that a row need not render again when another row changes. */
+function listIdsOfRows(): DraftItemId[] {
+  const { draft } = useLectureEditor.getState()
+  return draft ? idsOfItems(listOutlineItems(draft)) : []
+}
+
+const getSelectButtonProps = (id: DraftItemId, isSelected: boolean) => ({
+  className: styles.select,
+  ...getSelectRowButtonProps(id, isSelected, listIdsOfRows),
+})
+
 /** The list of sections and stops. Tab reaches only the selected row, and the arrow keys select another row. */
 export function LectureEditorOutline({ draft, selected, problems }: Props) {
   const title = `Sections and ${useEditorTerms().stop}s`
   const list = useRef<HTMLDivElement>(null)
   const items = draft.assignment && listAssignmentItems(draft)
-  const ids = idsOfItems(listOutlineItems(draft))
   useEffect(() => {
     const row = list.current?.querySelector(`[data-select="${selected}"]`)
     row?.scrollIntoView({ block: 'nearest' })
   }, [selected])
-  const selectButtonProps = (id: DraftItemId) => ({
-    className: styles.select,
-    ...getSelectRowButtonProps(ids, id, selected),
-  })
   return (
     <section className={styles.outline} aria-label={title}>
       <div className={styles.summary}>
@@ -85,21 +91,25 @@ export function LectureEditorOutline({ draft, selected, problems }: Props) {
                 tabIndex={section.id === selected ? 0 : -1}
               />
               <SectionCheckbox section={section} tabIndex={section.id === selected ? 0 : -1} />
-              <button type="button" {...selectButtonProps(section.id)}>
+              <button type="button" {...getSelectButtonProps(section.id, section.id === selected)}>
                 <b>{formatTitleOrUntitled(section)}</b>{' '}
                 {!items && <small>{estimateLectureMinutes([section])} min</small>}
               </button>
             </div>
             <ul aria-label={formatTitleOrUntitled(section)}>
-              {section.stops.map((stop) => (
-                <StopRow
-                  key={stop.id}
-                  stop={stop}
-                  button={selectButtonProps(stop.id)}
-                  items={items?.filter((item) => item.stop === stop)}
-                  problems={problems}
-                />
-              ))}
+              {section.stops.map((stop) => {
+                const itemsOfStop = items?.filter((item) => item.stop === stop)
+                return (
+                  <StopRow
+                    key={stop.id}
+                    stop={stop}
+                    description={describeStop(stop, itemsOfStop)}
+                    isSelected={stop.id === selected}
+                    isRefused={problems.some(({ itemId }) => findById(itemsOfStop, itemId))}
+                    isInAssignment={items !== undefined}
+                  />
+                )
+              })}
             </ul>
           </div>
         ))}
@@ -154,13 +164,18 @@ function SectionCheckbox({ section, tabIndex }: { section: DraftSection; tabInde
 
 interface StopRowProps {
   readonly stop: DraftLectureStop
-  readonly button: ComponentProps<'button'> & { tabIndex: number }
-  /** The stop's items. Undefined unless the draft is an assignment. */
-  readonly items: readonly AssignmentItem[] | undefined
-  readonly problems: AssignmentProblems
+  readonly description: string
+  readonly isSelected: boolean
+  /** Whether one of the stop's items cannot be graded. */
+  readonly isRefused: boolean
+  readonly isInAssignment: boolean
 }
 
-function describeStop({ optional, beats, pdf }: DraftLectureStop, items: StopRowProps['items']): string {
+/** @param items the stop's items. Undefined unless the draft is an assignment. */
+function describeStop(
+  { optional, beats, pdf }: DraftLectureStop,
+  items: readonly AssignmentItem[] | undefined,
+): string {
   if (pdf) return `Page ${pdf.page}${optional ? ' · Skipped' : ''}`
   if (optional) return 'Not included'
   if (items === undefined)
@@ -169,9 +184,9 @@ function describeStop({ optional, beats, pdf }: DraftLectureStop, items: StopRow
   return items.length === 0 ? 'No points' : `${[...kinds].join(', ')} · ${formatTotalPoints(items)}`
 }
 
-function StopRow({ stop, button, items, problems }: StopRowProps) {
+const StopRow = memo(function StopRow({ stop, description, isSelected, isRefused, isInAssignment }: StopRowProps) {
   const terms = useEditorTerms()
-  const isRefused = problems.some(({ itemId }) => findById(items ?? [], itemId))
+  const button = getSelectButtonProps(stop.id, isSelected)
   const title = formatTitleOrUntitled(stop)
   const toggle = () => editDraft((draft) => updateDraftStop(draft, stop.id, { optional: !stop.optional || undefined }))
   const toggleCore = () =>
@@ -198,11 +213,10 @@ function StopRow({ stop, button, items, problems }: StopRowProps) {
           <LectureStopThumbnail stop={stop} />
         </span>
         <span>
-          <b>{title}</b>{' '}
-          <small data-is-refused={isRefused}>{isRefused ? 'Cannot be graded' : describeStop(stop, items)}</small>
+          <b>{title}</b> <small data-is-refused={isRefused}>{isRefused ? 'Cannot be graded' : description}</small>
         </span>
       </button>
-      {!items && (
+      {!isInAssignment && (
         <label className={styles.core} title="The overview offers a short version, which has only the core stops">
           <input
             type="checkbox"
@@ -216,4 +230,4 @@ function StopRow({ stop, button, items, problems }: StopRowProps) {
       )}
     </li>
   )
-}
+})

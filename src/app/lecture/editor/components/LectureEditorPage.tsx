@@ -1,5 +1,5 @@
 import { Plus } from 'lucide-react'
-import { useEffect, useMemo, useState } from 'react'
+import { type ComponentProps, useEffect, useState } from 'react'
 import { hasFigure, hasTitleScreen } from '../../../../engine/lecture/lecture.ts'
 import { capitalize } from '../../../../engine/text/plural.ts'
 import { EXERCISE_PAGES } from '../../../../labs/topics.ts'
@@ -7,13 +7,14 @@ import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
 import { HasFormulasContext } from '../../../../ui/formula/TextWithFormulas.tsx'
+import { useValueAfterTyping } from '../../../../ui/hooks/useValueAfterTyping.ts'
 import { useAssignmentProblems } from '../../../assignments/teacher/useAssignmentProblems.ts'
 import { LectureScreenPreview } from '../../LectureScreenPreview.tsx'
 import { useIsChoosingLectureStep } from '../choosingStep.ts'
 import { startChoosingLectureStep } from '../editorActions.ts'
 import { redoDraftEdit, undoDraftEdit, useEditorTerms, useLectureEditor } from '../editorStore.ts'
-import { draftToLecture, type LectureDraft, listDraftStops, locateDraftItem } from '../model/lectureDraft.ts'
-import { truncateOverlongFields } from '../model/longTexts.ts'
+import { type LectureDraft, listDraftStops, locateDraftItem } from '../model/lectureDraft.ts'
+import { draftToTruncatedLecture } from '../model/longTexts.ts'
 import { ensureOpenDraft } from '../openDraft.ts'
 import { useLectureStopAnalysis } from '../useLectureStopAnalysis.ts'
 import { DraftsDialog, NewLectureDraftButtons } from './DraftsDialog.tsx'
@@ -66,11 +67,18 @@ function handleUndoKeys(event: KeyboardEvent): void {
   else undoDraftEdit()
 }
 
+/** The preview shares the editor's thread and needs longer than a key, so it waits for a pause in the typing. */
+function PreviewAfterTyping({ lecture, screen }: ComponentProps<typeof LectureScreenPreview>) {
+  const isTyping = useLectureEditor(({ typedField }) => typedField !== undefined)
+  const settled = useValueAfterTyping(lecture, isTyping)
+  return <LectureScreenPreview lecture={settled} screen={screen} />
+}
+
 function EditorColumns({ draft }: { draft: LectureDraft }) {
   const { draftId, selected, isStored } = useLectureEditor()
   const terms = useEditorTerms()
   const [showsDrafts, setShowsDrafts] = useState(false)
-  const lecture = useMemo(() => truncateOverlongFields(draftToLecture(draft)).lecture, [draft])
+  const { lecture } = draftToTruncatedLecture(draft)
   const location = locateDraftItem(draft, selected) ?? locateDraftItem(draft, draft.sections[0]?.id)
   const { section, stop, keyStep } = location ?? {}
   const analysisState = useLectureStopAnalysis(stop && hasFigure(stop) ? stop : undefined)
@@ -92,7 +100,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
         </div>
         {location && !isEmpty ? (
           <div className={styles.preview}>
-            <LectureScreenPreview
+            <PreviewAfterTyping
               lecture={lecture}
               screen={
                 stop || hasTitleScreen(location.section) ? location.screen : { ...location.screen, stop: 0, keyStep: 0 }

@@ -26,8 +26,21 @@ const mapSections = (draft: LectureDraft, change: (section: DraftSection) => Dra
   sections: draft.sections.map(change),
 })
 
+/** Returns the same parent if no item changes, so that the editor can skip what an edit has not touched. */
+function mapList<Field extends string, Child, Parent extends Readonly<Record<Field, readonly Child[]>>>(
+  parent: Parent,
+  field: Field,
+  change: (item: Child) => Child,
+): Parent {
+  const items = parent[field].map(change)
+  return items.every((item, i) => item === parent[field][i]) ? parent : { ...parent, [field]: items }
+}
+
 const mapStops = (draft: LectureDraft, change: (stop: DraftLectureStop) => DraftLectureStop): LectureDraft =>
-  mapSections(draft, (section) => ({ ...section, stops: section.stops.map(change) }))
+  mapSections(draft, (section) => mapList(section, 'stops', change))
+
+export const mapDraftKeySteps = (draft: LectureDraft, change: (keyStep: DraftKeyStep) => DraftKeyStep): LectureDraft =>
+  mapStops(draft, (stop) => mapList(stop, 'beats', change))
 
 const without = <T extends Item>(items: readonly T[], id: DraftItemId): T[] => items.filter((item) => item.id !== id)
 
@@ -69,7 +82,7 @@ export type KeyStepChange = Partial<OmitFromEach<LectureKeyStep, 'kind'>>
 export type FieldsOfScreenKind = OmitFromEach<LectureKeyStep, keyof ScenarioKeyStep | 'id' | 'body' | 'points'>
 
 const mapKeyStep = (draft: LectureDraft, id: DraftItemId, change: (keyStep: DraftKeyStep) => DraftKeyStep) =>
-  mapStops(draft, (stop) => ({ ...stop, beats: stop.beats.map((one) => (one.id === id ? change(one) : one)) }))
+  mapDraftKeySteps(draft, (keyStep) => (keyStep.id === id ? change(keyStep) : keyStep))
 
 export const updateDraftKeyStep = (draft: LectureDraft, id: DraftItemId, fields: KeyStepChange): LectureDraft =>
   mapKeyStep(draft, id, (keyStep) => ({ ...keyStep, ...fields }) as DraftKeyStep)

@@ -1,5 +1,6 @@
 import { LECTURE_SCREEN_LIMITS } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { QuestionChoice } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { mapDraftKeySteps } from './draftEdits.ts'
 import { type DraftKeyStep, type LectureDraft, listDraftStops } from './lectureDraft.ts'
 
 /** `typing` continues the typing in one field, so no student can have the version before it. `undo` includes Redo. */
@@ -55,12 +56,5 @@ export function keepEarlierVersions(before: LectureDraft, after: LectureDraft, k
         return keyStep
     }
   }
-  const sections = after.sections.map((section) => ({
-    ...section,
-    stops: section.stops.map((stop) => {
-      const beats = stop.beats.map(keep)
-      return beats.every((keyStep, i) => keyStep === stop.beats[i]) ? stop : { ...stop, beats }
-    }),
-  }))
-  return { ...after, sections }
+  return mapDraftKeySteps(after, keep)
 }

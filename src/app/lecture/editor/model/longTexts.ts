@@ -6,9 +6,11 @@ import type { EntryKind } from '../../../../engine/lecture/questionEntry.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { fieldsOf } from '../../../../engine/text/fields.ts'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
+import { memoizeLast } from '../../../../scene/memoizeLast.ts'
 import { formatFieldPlace } from './draftErrors.ts'
 import { getEditorTerms } from './editorTerms.ts'
 import { MAX_HEADLINE_LENGTH } from './headlineMarkup.ts'
+import { draftToLecture, type LectureDraft } from './lectureDraft.ts'
 
 const { title } = LECTURE_LIMITS
 
@@ -62,22 +64,20 @@ interface TextField {
 function mapTexts(lecture: LectureDocument, change: (text: string, field: TextField) => string): LectureDocument {
   let count = 0
   function mapFields<Item extends object>(item: Item, limits: Record<string, number>, parent: string): Item {
-    const changed = Object.entries(limits).flatMap(([name, maxLength]) => {
-      const [text, index] = [(item as Record<string, unknown>)[name], count++]
-      return typeof text === 'string'
-        ? [[name, change(text, { key: index, maxLength, path: `${parent}.${name}` })]]
-        : []
-    })
-    return { ...item, ...Object.fromEntries(changed) }
+    const changed = { ...item } as Record<string, unknown>
+    for (const [name, maxLength] of Object.entries(limits)) {
+      const [text, key] = [changed[name], count++]
+      if (typeof text === 'string') changed[name] = change(text, { key, maxLength, path: `${parent}.${name}` })
+    }
+    return changed as Item
   }
   function mapNested(value: unknown, limits: NestedLimits, key: string, path: string): unknown {
     if (Array.isArray(value)) return value.map((item, i) => mapNested(item, limits, `${key} ${i + 1}`, `${path}[${i}]`))
     if (typeof limits === 'number') return change(String(value), { key, maxLength: limits, path })
-    const fields = Object.entries(fieldsOf(value)).map(([name, field]) => [
-      name,
-      field && limits[name] ? mapNested(field, limits[name], `${key}, ${name}`, `${path}.${name}`) : field,
-    ])
-    return Object.fromEntries(fields)
+    const fields = { ...fieldsOf(value) }
+    for (const [name, limit] of Object.entries(limits))
+      if (fields[name]) fields[name] = mapNested(fields[name], limit, `${key}, ${name}`, `${path}.${name}`)
+    return fields
   }
   const limits = LECTURE_TEXT_LIMITS
   return {
@@ -122,6 +122,11 @@ export function truncateOverlongFields(whole: LectureDocument): {
   })
   return { lecture, longTexts, errors }
 }
+
+/** Validation, storage and the preview all need this result after each key, so they share it. */
+export const draftToTruncatedLecture = memoizeLast((draft: LectureDraft) =>
+  truncateOverlongFields(draftToLecture(draft)),
+)
 
 /** Reverses `truncateOverlongFields`. */
 export const restoreOverlongFields = (lecture: LectureDocument, longTexts: Record<string, unknown>): LectureDocument =>
