@@ -68,12 +68,35 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   { name: (path) => path.match(/(\w+)\/(?:protocol|views)\.ts$/)?.[1] ?? null, priority: 1 },
 ]
 
+const LECTURE_PLAYER = /src\/app\/lecture\/routing\/lectureRoute\.ts$/
+/** The features that may load the whole lecture player, because they open or edit lectures and assignments. */
+const LECTURE_FEATURES =
+  /src\/(?:assignments\/|app\/(?:(?:lecture|assignments|export|ink|pdf|teach)\/|practice\/own\/addOwnProblem))/
+
+/** Lists the modules that are loaded on demand and then import the module `id`, directly or through other modules. */
+function listLazyImporters(id: string, context: Rolldown.ChunkingContext): string[] {
+  const importers = new Set([id])
+  for (const known of importers) for (const other of context.getModuleInfo(known)?.importers ?? []) importers.add(other)
+  return [...importers].filter((importer) => context.getModuleInfo(importer)?.dynamicImporters.length)
+}
+
 /** Returns the rules that divide the site's modules into chunks. `root` is the folder of the clone. */
 export function createChunkGroups(root?: string): Rolldown.CodeSplittingGroup[] {
   const pathOf = (id: string) => toModulePath(id, root)
-  return CHUNK_GROUPS.map(({ name, test, ...options }) => ({
+  // The features share different parts of the player, which would divide it into dozens of chunks.
+  const lecturePlayer: Rolldown.CodeSplittingGroup = {
+    test: (id) => pathOf(id).includes('src/'),
+    name(id, context) {
+      const importers = listLazyImporters(id, context).map(pathOf)
+      const isPartOfPlayer = importers.some((path) => LECTURE_PLAYER.test(path))
+      return isPartOfPlayer && importers.every((path) => LECTURE_FEATURES.test(path)) ? 'lecture' : null
+    },
+    includeDependenciesRecursively: false,
+  }
+  const groups = CHUNK_GROUPS.map(({ name, test, ...options }) => ({
     ...options,
     name: typeof name === 'string' ? name : (id: string) => name(pathOf(id)),
     test: test && ((id: string) => (test instanceof RegExp ? test.test(pathOf(id)) : test(pathOf(id)))),
   }))
+  return [...groups, lecturePlayer]
 }

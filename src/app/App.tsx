@@ -28,7 +28,15 @@ import { usePageTitle } from './routing/usePageTitle.ts'
 import { BackToLectureButton } from './search/BackToLectureButton.tsx'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
 import { LoadingIndicator } from './shell/LoadingIndicator.tsx'
-import { loadLabRunPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
+import { useLabViews, useLabWithContents } from './shell/labLoaders.ts'
+import {
+  LazyActivityPanel,
+  LazyLabPage,
+  LazyLabPageHost,
+  LazyLectureBar,
+  LazyLecturePage,
+  LazySectionPage,
+} from './shell/lazyPages.ts'
 import { NoticeList } from './shell/NoticeList.tsx'
 import { useApplyTheme } from './shell/useTheme.ts'
 import { TourOverlay } from './tour/TourOverlay.tsx'
@@ -50,8 +58,6 @@ const TopicPage = lazyComponent(async () => (await import('./topic/TopicPage.tsx
 const SummaryPage = lazyComponent(async () => (await import('./topic/TopicSummaryPage.tsx')).TopicSummaryPage)
 const TeachPage = lazyComponent(async () => (await import('./teach/TeachPage.tsx')).TeachPage)
 const GradingPage = lazyComponent(async () => (await import('./assignments/results/GradingPage.tsx')).GradingPage)
-const LecturePage = lazyComponent(async () => (await import('./lecture/LecturePage.tsx')).LecturePage)
-const SectionPage = lazyComponent(async () => (await import('./lecture/SectionTitlePage.tsx')).SectionTitlePage)
 const EditorPage = lazyComponent(
   async () => (await import('./lecture/editor/components/LectureEditorPage.tsx')).LectureEditorPage,
 )
@@ -61,12 +67,16 @@ const AddStepToLectureBar = lazyComponent(
 )
 const SpeakerView = lazyComponent(async () => (await import('./lecture/speaker/SpeakerView.tsx')).SpeakerView)
 const EmbeddedPage = lazyComponent(async () => (await import('./embed/EmbeddedPage.tsx')).EmbeddedPage)
-const LabPage = lazyComponent(async () => (await loadLabRunPage()).LabRunPage)
-const LabPageHost = lazyComponent(async () => (await import('./shell/LabPageHost.tsx')).LabPageHost)
-const LectureBar = lazyComponent(async () => (await import('./lecture/LectureNavigationBar.tsx')).LectureNavigationBar)
-const ActivityPanel = lazyComponent(async () => (await import('./lecture/activity/ActivityPanel.tsx')).ActivityPanel)
 const StudyFooter = lazyComponent(async () => (await import('./lecture/study/StudyFooter.tsx')).StudyFooter)
 const LayerPage = lazyComponent(async () => (await import('./layer/ProtocolLayerPage.tsx')).ProtocolLayerPage)
+
+const NextStopPreloader = lazyComponent<object>(() =>
+  import('./lecture/NextStopPreloader.tsx').then(
+    (loaded) => loaded.NextStopPreloader,
+    // Each stop then loads when it is opened.
+    () => () => null,
+  ),
+)
 
 const InkLayer = lazyComponent<object>(() =>
   import('./ink/InkLayer.tsx').then(
@@ -152,10 +162,10 @@ function AppShell() {
         {page?.kind === 'topic' && <PageOfTopic key={page.id} {...page} />}
         {page?.kind === 'teach' && <TeachPage />}
         {page?.kind === 'grade' && <GradingPage rest={page.rest} />}
-        {page?.kind === 'lecture' && <LecturePage key={toWholeLectureId(page.id)} page={page} />}
+        {page?.kind === 'lecture' && <LazyLecturePage key={toWholeLectureId(page.id)} page={page} />}
         {page?.kind === 'editor' && <EditorPage />}
         {page?.kind === 'practice' && <PracticePage rest={page.rest} />}
-        {page?.kind === 'section' && <SectionPage page={page} />}
+        {page?.kind === 'section' && <LazySectionPage page={page} />}
       </Suspense>
       {page === undefined && !(lab && views) && <LoadingIndicator />}
       {page === undefined && lab && views && (
@@ -163,21 +173,21 @@ function AppShell() {
           {layer ? (
             <LayerPage lab={lab} views={views} layer={layer} />
           ) : (
-            <LabPage key={lab.id} lab={lab} views={views} />
+            <LazyLabPage key={lab.id} lab={lab} views={views} />
           )}
         </Suspense>
       )}
       {page?.kind === 'lab' && lab && (
         <Suspense fallback={<LoadingIndicator />}>
-          <LabPageHost key={`${lab.id}/${page.id}`} lab={lab} page={page} />
+          <LazyLabPageHost key={`${lab.id}/${page.id}`} lab={lab} page={page} />
         </Suspense>
       )}
-      <Suspense fallback={<div hidden data-loading-panel />}>{hasActivity && <ActivityPanel />}</Suspense>
+      <Suspense fallback={<div hidden data-loading-panel />}>{hasActivity && <LazyActivityPanel />}</Suspense>
       <Suspense>
         {isStudying ? (
           <StudyFooter />
         ) : (
-          (page?.kind === 'lab' || (page?.kind === 'practice' && topic !== undefined)) && <LectureBar />
+          (page?.kind === 'lab' || (page?.kind === 'practice' && topic !== undefined)) && <LazyLectureBar />
         )}
       </Suspense>
       {!isAppCopyIframe && !isStudying && <TourOverlay />}
@@ -194,6 +204,7 @@ function AppShell() {
       </Suspense>
       <BackToLectureButton />
       <Suspense>{presenting && !isLecturePreviewIframe && <InkLayer />}</Suspense>
+      <Suspense>{topic !== undefined && !isAppCopyIframe && <NextStopPreloader />}</Suspense>
       <BlankScreen />
     </div>
   )

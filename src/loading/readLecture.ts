@@ -26,8 +26,8 @@ import { type WrittenKeyStep, withKinds } from './screenKinds.ts'
 
 /** The built-in scenarios and pages that a lecture can refer to. The app and the command line load them differently. */
 export interface ContentAvailableToLectures {
-  /** The names of the built-in scenarios. */
-  readonly scenarios: readonly string[]
+  /** The names of the built-in scenarios. Without this list, a stop's name is not checked. */
+  readonly scenarios: readonly string[] | undefined
   /** The pages whose headlines can be checked, as `LAB/PAGE`. */
   readonly pages: readonly string[]
   readonly problemTypes: readonly string[]
@@ -77,7 +77,14 @@ export async function readLecture(content: string, catalog: ContentAvailableToLe
     stops: (finished[i] ?? []).map(({ stop }) => fillInSubjectsOfStop(stop)),
   }))
   const warnings = finished.flat().flatMap(({ warnings }) => warnings)
-  return { ok: true, lecture: { ...lecture, sections }, warnings: [...duplicateFieldWarnings(text), ...warnings] }
+  return {
+    ok: true,
+    lecture: { ...lecture, sections },
+    // Finding duplicate fields scans the whole text again, and most callers show no warnings.
+    get warnings() {
+      return [...duplicateFieldWarnings(text), ...warnings]
+    },
+  }
 }
 
 /** Checks the size, the syntax and the schema of a lecture file, but not the scenarios in it. */
@@ -147,7 +154,7 @@ async function readStop(
     return [createExpectedGotError(`${path}.page`, 'a page that a lecture can show', page, catalog.pages)]
   }
   if (typeof scenario === 'string') {
-    if (catalog.scenarios.includes(scenario)) {
+    if (catalog.scenarios === undefined || catalog.scenarios.includes(scenario)) {
       return withKeySteps({ scenario }, beats ?? (await catalog.loadKeySteps(scenario)))
     }
     return [createExpectedGotError(`${path}.scenario`, 'the name of a built-in scenario', scenario, catalog.scenarios)]

@@ -11,7 +11,7 @@ function listGroupsByFile(root: string, idOf: (file: string) => string): Record<
   const namesOf = (id: string) =>
     groups
       .filter(({ test }) => typeof test !== 'function' || test(id))
-      .flatMap(({ name }) => (typeof name === 'string' ? name : name(id, undefined)) ?? [])
+      .flatMap(({ name }) => (typeof name === 'string' ? name : name(id, { getModuleInfo: () => null })) ?? [])
   return Object.fromEntries(FILES.map((file) => [file, namesOf(idOf(file))]))
 }
 

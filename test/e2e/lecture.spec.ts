@@ -78,6 +78,17 @@ test('no key press is lost while a run loads or an animation plays', async ({ pa
   await expectScreen(page, OWN_SCREENS[3])
 })
 
+test('the next stop loads before its key press, and a failure of that load goes unnoticed', async ({ page }) => {
+  await page.route('**/scenarios/quorum-overlap.json', (route) => route.fulfill({ body: 'damaged' }), { times: 1 })
+  const failed = page.waitForResponse('**/scenarios/quorum-overlap.json')
+  await open(page, '#/lecture-1')
+  await lecture.start(page).click()
+  await failed
+  await expectScreen(page, 'Quorums')
+  await expect(common.errorNotices(page)).toHaveCount(0)
+  await pressThrough(page, 'ArrowRight', [/^A key has N/])
+})
+
 test('every kind of screen survives a reload, in presenter mode', async ({ page }) => {
   await presentOwnLecture(page)
   let previousUrl = 'about:blank'

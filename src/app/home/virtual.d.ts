@@ -19,6 +19,12 @@ declare module 'virtual:lesson-slides' {
   export default slides
 }
 
+declare module 'virtual:key-steps-of-stops' {
+  /** The key steps that the built-in lectures take from scenario files, by the scenario's name. Not validated. */
+  const keySteps: Readonly<Record<string, unknown>>
+  export default keySteps
+}
+
 declare module 'virtual:topic-pictures' {
   /** Loads the thumbnails of a topic's main lessons, by topic ID. */
   const loaders: Readonly<Record<string, () => Promise<{ default: import('./thumbnailData.ts').ThumbnailsByPath }>>>

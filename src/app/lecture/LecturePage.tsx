@@ -14,7 +14,6 @@ import { HasFormulasContext } from '../../ui/formula/TextWithFormulas.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { useTimelineKeyboardShortcuts } from '../../ui/page/useTimelineKeyboardShortcuts.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
-import { AssignmentOverview } from '../assignments/teacher/AssignmentOverview.tsx'
 import { isOwnAssignment } from '../assignments/teacher/isOwnAssignment.ts'
 import { openLectureExport } from '../export/openLectureExport.ts'
 import { suggestWhatToStudy } from '../home/studySuggestion.ts'
@@ -35,6 +34,10 @@ import { MistakeReview } from './study/MistakeReview.tsx'
 import { useLectureProgress } from './study/recordStudy.ts'
 import { studyLecture } from './study/studyLecture.ts'
 import { listStudiedAnswers, listStudyStops } from './study/studyStops.ts'
+
+const AssignmentOverview = lazyComponent(
+  async () => (await import('../assignments/teacher/AssignmentOverview.tsx')).AssignmentOverview,
+)
 
 const StudentAssignmentPage = lazyComponent(
   async () => (await import('../assignments/student/StudentAssignmentPage.tsx')).StudentAssignmentPage,

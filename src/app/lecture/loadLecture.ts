@@ -20,9 +20,10 @@ import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
 export async function parseLectureFileText(text: string, { isBuiltIn = false } = {}): Promise<LectureReadResult> {
-  const labs = await Promise.all(LABS.map(({ loadContents }) => loadContents()))
+  // The tests check the names in the built-in lectures, which therefore need not wait for every lab.
+  const labs = isBuiltIn ? undefined : await Promise.all(LABS.map(({ loadContents }) => loadContents()))
   return readLecture(text, {
-    scenarios: labs.flatMap(({ scenarios, blankScenario }) => [...namesOfItems(scenarios), blankScenario]),
+    scenarios: labs?.flatMap(({ scenarios, blankScenario }) => [...namesOfItems(scenarios), blankScenario]),
     pages: Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS),
     problemTypes: idsOfItems(PROBLEM_TYPES),
     loadOwnProblem,
@@ -54,8 +55,9 @@ export function showNoticeOnPage(show: () => void, isWantedPage: (page: PageRout
 
 /** Reads only the key steps, because validating the whole scenario would load the code of its lab. */
 async function loadKeySteps(scenario: string): Promise<readonly ScenarioKeyStep[]> {
-  const { beats = [] } = JSON.parse(await fetchTextFile(`scenarios/${scenario}.json`))
-  return v.parse(v.array(keyStepSchema), beats)
+  const { default: bundled } = await import('virtual:key-steps-of-stops')
+  const keySteps = bundled[scenario] ?? JSON.parse(await fetchTextFile(`scenarios/${scenario}.json`)).beats
+  return v.parse(v.array(keyStepSchema), keySteps ?? [])
 }
 
 const builtInLectures = new Map<string, LectureDocument>()

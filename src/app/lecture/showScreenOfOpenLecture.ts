@@ -2,29 +2,25 @@ import type { LectureScreen, LectureStop } from '../../engine/lecture/lecture.ts
 import { findOwnProblem } from '../../engine/lecture/lectureKeyStep.ts'
 import type { OwnProblem } from '../../engine/lecture/ownProblem.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
-import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import { findLabById } from '../../labs/registry.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
-import { isAppCopyIframe, isLectureExportIframe, isLecturePreviewIframe } from '../../store/embedded.ts'
-import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
+import { isAppCopyIframe } from '../../store/embedded.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { runsSameScenarioAsLectureStop } from '../../store/player/lectureKeySteps.ts'
 import { jumpToStep, stopPlayback, switchSteppingMode } from '../../store/player/player.ts'
 import { whenRunMeetsCondition } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
 import { isRunPageOpen, showPageInMainView } from '../../store/view.ts'
 import { findItemOfScreen } from '../assignments/student/currentItem.ts'
 import { formatOwnProblemSegment } from '../practice/practiceRoute.ts'
 import { showConversionNotices } from '../routing/conversionNotices.ts'
 import { addHistoryEntry, navigateWithoutHistoryEntry } from '../routing/links.ts'
 import { openScenario } from '../routing/openScenario.ts'
-import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
 import { findKeyStepOfScreen } from './lectureScreens.ts'
 import { findLectureStopOfScreen, USER_LECTURE_ID, useLecture } from './lectureStore.ts'
-import { prepareScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
+import { loadPageOfStop, loadRunOfStop } from './loadFigureOfStop.ts'
 import { formatScreenPath } from './routing/screenPaths.ts'
 import { findShareableLectureId } from './routing/shareableLectureId.ts'
 import { findUnseenQuestionScreen } from './study/protectAnswers.ts'
@@ -32,6 +28,12 @@ import { findUnseenQuestionScreen } from './study/protectAnswers.ts'
 /** Returns the number of the step that a key step shows, or undefined if that step is not recorded. */
 export function findStepOfKeyStep(run: LoadedRun, keyStep: ScenarioKeyStep | undefined): number | undefined {
   return keyStepsOfRun(run).find(({ definition }) => definition === keyStep)?.step
+}
+
+interface ScreenRequest {
+  isCurrent(): boolean
+  /** Ends the loading state together with the change of the figure, so that the page renders only once. */
+  onShown(): void
 }
 
 let latestRequestId = 0
@@ -55,6 +57,9 @@ export async function showScreenOfOpenLecture(requested: LectureScreen): Promise
   useNotices.getState().clearStepNotices()
   useLecture.setState({ screen, isActive: true, isLoading: true })
   switchSteppingMode('keySteps')
+  const onShown = () => {
+    if (requestId === latestRequestId && useLecture.getState().isLoading) useLecture.setState({ isLoading: false })
+  }
   await navigateWithoutHistoryEntry(async (isCurrent) => {
     const showWithoutFigure = (shown: LectureScreen) => {
       // The QR code shows this path to the class. The URL of a draft works only in this tab, so the draft needs its link.
@@ -77,9 +82,9 @@ export async function showScreenOfOpenLecture(requested: LectureScreen): Promise
             isCurrent,
           )
         case 'run':
-          return showRun(stop, keyStep, isCurrent)
+          return showRun(stop, keyStep, { isCurrent, onShown })
         case 'page':
-          return showLabPage(stop.page, keyStep?.at ?? '', isCurrent)
+          return showLabPage(stop.page, keyStep?.at ?? '', { isCurrent, onShown })
       }
     }
     try {
@@ -91,22 +96,16 @@ export async function showScreenOfOpenLecture(requested: LectureScreen): Promise
       showErrorNotice(`Could not show “${stop?.title}”`, [problem], NOTICE_UNTIL_PAGE_CHANGES)
     }
   })
-  if (requestId === latestRequestId) useLecture.setState({ isLoading: false })
+  onShown()
   return problem
 }
 
-function findLab(id: string | undefined) {
-  const lab = findLabById(id)
-  if (lab === undefined) throw new Error(`There is no lab named “${id}”.`)
-  return lab
-}
-
-async function showLabPage(path: string, rest: string, isCurrent: () => boolean): Promise<void> {
-  const [lab = '', id = ''] = path.split('/')
-  const { pages } = await loadLabWithContents(findLab(lab))
+async function showLabPage(path: string, rest: string, { isCurrent, onShown }: ScreenRequest): Promise<void> {
   // Load the page first, so that the audience does not see an empty screen.
-  await findById(pages, id)?.load?.()
-  if (isCurrent()) showPageInMainView({ kind: 'lab', lab, id, rest })
+  const page = await loadPageOfStop(path)
+  if (!isCurrent()) return
+  showPageInMainView({ kind: 'lab', ...page, rest })
+  onShown()
 }
 
 /** Without a seed, the student continues their last problem of this type, or gets a new one. */
@@ -121,7 +120,22 @@ async function showProblem(
   if (isCurrent()) showPageInMainView({ kind: 'practice', rest: `/${type}/${problem}` })
 }
 
-async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, isCurrent: () => boolean) {
+async function showRun(
+  stop: LectureStop & { kind: 'run' },
+  keyStep: ScenarioKeyStep | undefined,
+  { isCurrent, onShown }: ScreenRequest,
+): Promise<void> {
+  const goToKeyStep = () =>
+    whenRunMeetsCondition(
+      (run) =>
+        !isCurrent() || (run.branch === 0 && (!run.isRecording || findStepOfKeyStep(run, keyStep) !== undefined)),
+      (run) => {
+        if (!isCurrent()) return
+        // If the run never reaches the key step, show its end.
+        jumpToStep(findStepOfKeyStep(run, keyStep) ?? run.length)
+        onShown()
+      },
+    )
   const { opened, switchTo } = mainSession.getState()
   // Self-study mode recognizes a stop's own scenario by its title, so the same run with another title is opened again.
   const hasSameTitle = typeof stop.scenario !== 'object' || stop.scenario.title === opened?.scenario.title
@@ -129,26 +143,15 @@ async function showRun(stop: LectureStop, keyStep: ScenarioKeyStep | undefined, 
     switchTo(0)
     setVisibleStackLayer(undefined)
     showPageInMainView(undefined)
-  } else await openRunOfStop(stop, isCurrent)
-  await whenRunMeetsCondition(
-    (run) => !isCurrent() || (run.branch === 0 && (!run.isRecording || findStepOfKeyStep(run, keyStep) !== undefined)),
-    // If the run never reaches the key step, show its end.
-    (run) => isCurrent() && jumpToStep(findStepOfKeyStep(run, keyStep) ?? run.length),
-  )
-}
-
-async function openRunOfStop({ scenario }: LectureStop, isCurrent: () => boolean): Promise<void> {
-  const { scenario: loaded, ...changes } = await prepareScenarioOfLectureStop(scenario ?? '', {
-    isPreview: isLecturePreviewIframe && !isLectureExportIframe,
-  })
-  const lab = findLab(loaded.lab)
-  await Promise.all([
-    loadLabWithContents(lab),
-    loadLabViews(lab),
-    loaded.basedOn && loadBuiltInScenario(loaded.basedOn),
-  ])
+    return goToKeyStep()
+  }
+  const { scenario, tree, ...changes } = await loadRunOfStop(stop.scenario)
   if (!isCurrent()) return
-  const source = { builtIn: typeof scenario === 'string' ? scenario : undefined }
-  await openScenario(loaded, source, undefined, undefined, { throwsErrors: true })
+  const source = { builtIn: typeof stop.scenario === 'string' ? stop.scenario : undefined }
+  const replaced = getRunOfMainSession()?.tree
+  const opening = openScenario(scenario, source, { tree }, undefined, { throwsErrors: true })
+  // Most runs open at once. React would render their step 0 during an `await`.
+  if (getRunOfMainSession()?.tree === replaced) await opening
+  await Promise.all([opening, goToKeyStep()])
   if (isCurrent()) showConversionNotices(changes)
 }

@@ -19,6 +19,7 @@ import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { TopicLine } from '../presenter/TopicLine.tsx'
 import { savePageStateInUrl } from '../routing/links.ts'
 import styles from './LabPageHost.module.css'
+import { findLoadedLabPage, loadLabPage } from './labLoaders.ts'
 
 type LabPageRoute = Extract<PageRoute, { kind: 'lab' }>
 
@@ -28,12 +29,11 @@ const loadComparePage = async (): Promise<ComponentType<LabPageProps>> =>
 /** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
 export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPageRoute }) {
   const entry = findById(lab.pages, page.id)
-  const [Content, setContent] = useState<ComponentType<LabPageProps>>()
+  const [Content, setContent] = useState(() => entry && findLoadedLabPage(entry.load ?? loadComparePage))
   useEffect(() => {
     let isCurrent = true
     if (entry === undefined) return
-    const { load = loadComparePage } = entry
-    load().then(
+    loadLabPage(entry.load ?? loadComparePage).then(
       (loaded) => isCurrent && setContent(() => loaded),
       () => showLoadErrorNotice(`“${entry.title}”`),
     )

@@ -1,5 +1,5 @@
-import { useEffect, useState } from 'react'
-import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
+import { type ComponentType, useEffect, useState } from 'react'
+import type { Lab, LabPageProps, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { COMPARISON_PAGE_ID } from '../../store/compareSide.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 
@@ -42,6 +42,19 @@ export const loadLabViews = viewsResource.load
 
 /** Loads a lab together with its list of scenarios and pages. */
 export const loadLabWithContents = contentsResource.load
+
+type LabPageLoader = () => Promise<ComponentType<LabPageProps>>
+
+const loadedPages = new Map<LabPageLoader, ComponentType<LabPageProps>>()
+
+/** Loads the component of a page that is not a run. `findLoadedLabPage` then returns it at once. */
+export async function loadLabPage(load: LabPageLoader): Promise<ComponentType<LabPageProps>> {
+  const Page = loadedPages.get(load) ?? (await load())
+  loadedPages.set(load, Page)
+  return Page
+}
+
+export const findLoadedLabPage = (load: LabPageLoader): ComponentType<LabPageProps> | undefined => loadedPages.get(load)
 
 export const loadLabsWithContents = (labs: readonly Lab[]): Promise<LabWithContents[]> =>
   Promise.all(labs.map(loadLabWithContents))

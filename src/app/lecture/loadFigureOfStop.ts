@@ -1,0 +1,73 @@
+import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { findById } from '../../engine/text/collections.ts'
+import type { Lab } from '../../labs/lab.ts'
+import { findLabById } from '../../labs/registry.ts'
+import type { PreparedScenario } from '../../loading/prepareScenario.ts'
+import { readScenario } from '../../loading/readScenario.ts'
+import { getLoadedProtocol } from '../../narration/registry.ts'
+import { isLectureExportIframe, isLecturePreviewIframe } from '../../store/embedded.ts'
+import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
+import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
+import type { BranchTree } from '../../store/session/branchTree.ts'
+import { loadLabPage, loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
+import { prepareScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
+import { recordLectureStop } from './preview/recordLectureStop.ts'
+
+type ScenarioOfStop = string | Scenario
+
+/** A scenario whose lab is loaded. It has a `tree` if its run has been recorded in advance. */
+type RunOfStop = PreparedScenario & { readonly tree?: BranchTree }
+
+function findLab(id: string | undefined): Lab {
+  const lab = findLabById(id)
+  if (lab === undefined) throw new Error(`There is no lab named “${id}”.`)
+  return lab
+}
+
+/** Loads the page that a stop names as `LAB/PAGE`. */
+export async function loadPageOfStop(path: string): Promise<{ lab: string; id: string }> {
+  const [lab = '', id = ''] = path.split('/')
+  const entry = findById((await loadLabWithContents(findLab(lab))).pages, id)
+  if (entry?.load) await loadLabPage(entry.load)
+  return { lab, id }
+}
+
+function loadLabOfScenario({ lab, basedOn }: Scenario): Promise<unknown> {
+  return Promise.all([
+    loadLabWithContents(findLab(lab)),
+    loadLabViews(findLab(lab)),
+    basedOn && loadBuiltInScenario(basedOn),
+  ])
+}
+
+let recordedInAdvance: { readonly source: ScenarioOfStop; readonly run: RunOfStop } | undefined
+
+/** Prepares the next call of `loadRunOfStop`. After `signal` aborts, the promise may never settle. */
+export async function recordRunInAdvance(source: ScenarioOfStop, signal: AbortSignal): Promise<void> {
+  const read =
+    typeof source === 'string'
+      ? await readScenario(await fetchTextFile(`scenarios/${source}.json`))
+      : { ok: true as const, scenario: source }
+  if (!read.ok) return
+  const { scenario } = read
+  await loadLabOfScenario(scenario)
+  // The progress of the user's functions would appear as a notice on the current screen.
+  if (getLoadedProtocol(scenario.lab).format.userCode?.isReady(scenario) === false) return
+  const { prepared, tree } = await recordLectureStop(source, signal)
+  recordedInAdvance = { source, run: { ...prepared, tree } }
+}
+
+/** Throws an error with a message for the user. */
+export async function loadRunOfStop(source: ScenarioOfStop): Promise<RunOfStop> {
+  const recorded = recordedInAdvance
+  if (recorded?.source === source) {
+    // The session goes on to change the tree's recording, so it serves only once.
+    recordedInAdvance = undefined
+    return recorded.run
+  }
+  const prepared = await prepareScenarioOfLectureStop(source, {
+    isPreview: isLecturePreviewIframe && !isLectureExportIframe,
+  })
+  await loadLabOfScenario(prepared.scenario)
+  return prepared
+}
