@@ -3,12 +3,14 @@ import { median, type NoteFigure } from '../measure.ts'
 import { withBuiltPage, withServedSite } from '../page.ts'
 import { COMMAND_LINE_WAITS } from './commandLine.ts'
 import { EXPORT_WAITS } from './exports.ts'
+import { LECTURE_WAITS } from './lecture.ts'
 import { PAGE_WAITS } from './pages.ts'
 import { RUN_PAGE_WAITS } from './runPage.ts'
 import { SINGLE_FILE_WAIT } from './singleFile.ts'
 import type { Build, Wait } from './wait.ts'
 
 const WAITS: readonly Wait[] = [
+  ...LECTURE_WAITS,
   SINGLE_FILE_WAIT,
   ...EXPORT_WAITS,
   ...RUN_PAGE_WAITS,
