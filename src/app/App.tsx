@@ -7,6 +7,7 @@ import { showLoadErrorNotice } from '../store/notices.ts'
 import { useCurrentLectureStopStore } from '../store/presentedStop.ts'
 import { useSession } from '../store/session/session.ts'
 import { useIsPresenting, useView } from '../store/view.ts'
+import { LoadingBoundary } from '../ui/LoadingBoundary.tsx'
 import { lazyComponent } from '../ui/lazyComponent.ts'
 import styles from './App.module.css'
 import { CommandPalette } from './commands/CommandPalette.tsx'
@@ -182,7 +183,7 @@ function AppShell() {
           <LazyLabPageHost key={`${lab.id}/${page.id}`} lab={lab} page={page} />
         </Suspense>
       )}
-      <Suspense fallback={<div hidden data-loading-panel />}>{hasActivity && <LazyActivityPanel />}</Suspense>
+      <LoadingBoundary>{hasActivity && <LazyActivityPanel />}</LoadingBoundary>
       <Suspense>
         {isStudying ? (
           <StudyFooter />

@@ -139,7 +139,7 @@ function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
 
 function describeText({ svg }: SvgImage): string {
   // Parsing a style element would violate the page's Content Security Policy.
-  const withoutStyles = svg.replace(/<style\b.*?<\/style>/gs, '')
+  const withoutStyles = svg.slice(0, svg.indexOf('<style>')) + svg.slice(svg.indexOf('</style>') + '</style>'.length)
   // A formula is a group of single glyphs, and its label has the whole formula.
   const texts = new DOMParser()
     .parseFromString(withoutStyles, 'image/svg+xml')

@@ -35,10 +35,10 @@ export async function captureAreaImage(
   const drawing = createSvgElement('g', {}, ...elements.map((element) => convertDomToSvg(element, area)))
   const { backgroundColor, fontFeatureSettings } = getComputedStyle(document.body)
   const definitions = collectSvgDefs(drawing)
-  const fontRules = `text{font-feature-settings:${fontFeatureSettings}}`
   definitions.append(
-    createSvgElement('style', {}, fontRules + createOpticalSizeCss(drawing) + (await embedFontFaces(drawing))),
+    createSvgElement('style', {}, `text{font-feature-settings:${fontFeatureSettings}}${createOpticalSizeCss(drawing)}`),
   )
+  const fontFaces = await embedFontFaces(drawing)
   const svg = createSvgElement(
     'svg',
     { width, height, viewBox: `0 0 ${width} ${height}`, 'text-rendering': 'geometricPrecision' },
@@ -47,7 +47,8 @@ export async function captureAreaImage(
     createSvgElement('rect', { width, height, fill: toRgbColor(background ?? backgroundColor) }),
     drawing,
   )
-  return { svg: serializeSvg(svg), width, height }
+  // The fonts are most of the text and need no escaping, so they bypass the serializer.
+  return { svg: serializeSvg(svg).replace('</style>', (tag) => fontFaces + tag), width, height }
 }
 
 /** Calls `draw` with an image that has `scale` pixels per CSS pixel, so that no browser enlarges a smaller bitmap. */

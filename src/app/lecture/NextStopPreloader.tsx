@@ -3,6 +3,7 @@ import type { LectureStop } from '../../engine/lecture/lecture.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/resultCalculators.ts'
 import { whenAnimationEnds } from '../../store/player/stepAnimation.ts'
 import { whenIdle } from '../../store/whenIdle.ts'
+import { canLoadInAdvance } from '../offline/connection.ts'
 import { LazyActivityPanel, LazyLabPage, LazyLabPageHost, LazyLectureBar, LazySectionPage } from '../shell/lazyPages.ts'
 import { findScreenOutsideCurrentStop } from './lectureScreens.ts'
 import { findLectureStopOfScreen, type LectureProgress, useLecture } from './lectureStore.ts'
@@ -35,7 +36,7 @@ export function NextStopPreloader(): null {
 async function preloadStop(stop: LectureStop | undefined, signal: AbortSignal): Promise<unknown> {
   await whenAnimationEnds()
   await whenIdle()
-  signal.throwIfAborted()
+  if (signal.aborted || !canLoadInAdvance()) return undefined
   switch (stop?.kind) {
     case undefined:
     case 'text':

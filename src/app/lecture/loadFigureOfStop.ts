@@ -40,6 +40,9 @@ function loadLabOfScenario({ lab, basedOn }: Scenario): Promise<unknown> {
   ])
 }
 
+/** Setting up a larger system would delay the key presses on the current screen. */
+const MAX_NODES_IN_ADVANCE = 256
+
 let recordedInAdvance: { readonly source: ScenarioOfStop; readonly run: RunOfStop } | undefined
 
 /** Prepares the next call of `loadRunOfStop`. After `signal` aborts, the promise may never settle. */
@@ -51,8 +54,10 @@ export async function recordRunInAdvance(source: ScenarioOfStop, signal: AbortSi
   if (!read.ok) return
   const { scenario } = read
   await loadLabOfScenario(scenario)
-  // The progress of the user's functions would appear as a notice on the current screen.
-  if (getLoadedProtocol(scenario.lab).format.userCode?.isReady(scenario) === false) return
+  const { userCode, nodeCount } = getLoadedProtocol(scenario.lab).format
+  // A lecturer's own functions can take long, and the progress of any function would appear on the current screen.
+  const mayRunFunctions = userCode && (typeof source !== 'string' || !userCode.isReady(scenario))
+  if (mayRunFunctions || (nodeCount?.(scenario) ?? 0) > MAX_NODES_IN_ADVANCE) return
   const { prepared, tree } = await recordLectureStop(source, signal)
   recordedInAdvance = { source, run: { ...prepared, tree } }
 }

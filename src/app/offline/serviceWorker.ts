@@ -1,6 +1,7 @@
 import { registerSW } from 'virtual:pwa-register'
 import { create } from 'zustand'
 import { showInfoNotice } from '../../store/notices.ts'
+import { isSlowOrMetered } from './connection.ts'
 import { formatPrecacheName, isWholeSiteUrl, OPENED_FILES_WORKER_URL } from './workerMode.ts'
 
 export type OfflineState =
@@ -16,18 +17,6 @@ export type OfflineState =
 export const useOfflineState = create<OfflineState>(() => 'unknown')
 
 const setState = (state: OfflineState): void => useOfflineState.setState(state, true)
-
-/** Only Chromium describes the connection. */
-interface Connection {
-  readonly saveData?: boolean
-  readonly type?: string
-  readonly effectiveType?: string
-}
-
-function isSlowOrMetered(): boolean {
-  const { saveData, type, effectiveType = '4g' } = (navigator as { connection?: Connection }).connection ?? {}
-  return saveData === true || type === 'cellular' || effectiveType !== '4g'
-}
 
 const cachesWholeSite = (worker: ServiceWorker | null | undefined): boolean => isWholeSiteUrl(worker?.scriptURL)
 

@@ -1,10 +1,11 @@
-import { type ReactNode, Suspense, useEffect, useId, useMemo, useRef } from 'react'
+import { type ReactNode, useEffect, useId, useMemo, useRef } from 'react'
 import { ProblemFigureView } from '../../labs/ProblemFigureView.tsx'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { withoutProblemHints } from '../../problems/hints.ts'
 import { parseStudentAnswers } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { focusUnlessMenuIsOpen } from '../../ui/dom/focusUnlessMenuIsOpen.ts'
+import { LoadingBoundary } from '../../ui/LoadingBoundary.tsx'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import styles from './PracticePage.module.css'
@@ -84,9 +85,9 @@ export function ProblemSheet({ problem, title, gradedEntries, draftEntries, scor
           </pre>
         )}
         {figure.hdfs ? (
-          <Suspense>
+          <LoadingBoundary>
             <HdfsRepairFigure {...figure.hdfs} description={figure.description} />
-          </Suspense>
+          </LoadingBoundary>
         ) : (
           <ProblemFigureView figure={figure} />
         )}

@@ -17,6 +17,7 @@ import { type LoadedRun, scenarioOfCurrentBranch } from '../../../store/session/
 import { useLoadedRun } from '../../../store/session/session.ts'
 import { type PageRoute, showPageInMainView, useView } from '../../../store/view.ts'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
+import { LoadingBoundary } from '../../../ui/LoadingBoundary.tsx'
 import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { useItemOnScreen } from '../../assignments/student/currentItem.ts'
 import { useLabViews } from '../../shell/labLoaders.ts'
@@ -113,13 +114,13 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
           {settings.map((setting) => (
             <TaskSettingControl key={setting.name} setting={setting} opened={opened} />
           ))}
-          <Suspense>{TaskControls && !isFinished && <TaskControls opened={opened} />}</Suspense>
+          <LoadingBoundary>{TaskControls && !isFinished && <TaskControls opened={opened} />}</LoadingBoundary>
         </>
       }
       how={<AllowedChallengeMoves allowed={isFinished ? [] : (task.allowed ?? scenario.allowed)} how={task.how} />}
       editor={
         functions && (
-          <Suspense>
+          <LoadingBoundary>
             {TaskCodeEditor && (
               <TaskCodeEditor
                 opened={opened}
@@ -128,7 +129,7 @@ function TaskInRun({ stop, keyStep, task: written, opened }: TaskProps & { opene
                 onType={item?.saveTypedCode}
               />
             )}
-          </Suspense>
+          </LoadingBoundary>
         )
       }
       onTryAgain={isChanged || hasMoved ? tryAgain : undefined}

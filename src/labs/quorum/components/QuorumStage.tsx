@@ -1,6 +1,7 @@
 import { Suspense } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { LoadingBoundary } from '../../../ui/LoadingBoundary.tsx'
 import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
@@ -61,9 +62,9 @@ function Stage({ opened }: { opened: QuorumRun }) {
       staticShapes={<QuorumFigure shapes={shapes} isReadQuorumDraggable={drag !== undefined} />}
       messages={scene.messages}
       tableView={
-        <Suspense>
+        <LoadingBoundary>
           <QuorumTableView {...{ frame, shown, config, placed, comparison }} />
-        </Suspense>
+        </LoadingBoundary>
       }
       overlay={
         <>
@@ -87,9 +88,9 @@ function Aside({ rect, fontSize, trees, timedOperation, anomaly, ...timeline }: 
       {trees ? (
         <MerkleTrees shown={trees} width={rect.width} height={rect.height - TREES_CAPTION_HEIGHT} />
       ) : timedOperation !== undefined ? (
-        <Suspense>
+        <LoadingBoundary>
           <AckTimeline id={timedOperation} {...timeline} />
-        </Suspense>
+        </LoadingBoundary>
       ) : (
         anomaly && (
           <p data-trouble={anomaly.kind}>
