@@ -18,7 +18,7 @@ function suggestOtherReplication(run: FinishedJobRun): SuggestedChange<MapReduce
   const { replication } = run.scenario.config
   const failure = client.why ?? job?.why
   const holders = findWeakestOutputBlock(run)?.live ?? []
-  if (isDone && holders.length > 0 && replication < (run.original?.scenario.config.replication ?? 0))
+  if (isDone && holders.length > 0 && replication < (run.originalScenario?.config.replication ?? 0))
     return {
       question: 'Does the output survive with fewer replicas?',
       label: `Crash ${formatTruncatedList(holders)}`,
@@ -68,7 +68,7 @@ export const mapReduceJobStory: LabStory<FinishedJobRun> = {
     if (!isDone || client.recordedOutput) return undefined
     if (counters.COMBINE_INPUT_RECORDS === counters.COMBINE_OUTPUT_RECORDS) return undefined
     // If the user has just switched the combiner, switching it back would show nothing new.
-    return combiner && run.original?.scenario.config.combiner !== false
+    return combiner && run.originalScenario?.config.combiner !== false
       ? {
           question: 'What do the reducers receive without the combiner?',
           label: 'Turn off the combiner',

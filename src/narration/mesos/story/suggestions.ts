@@ -93,7 +93,7 @@ export function suggestMesosChange(run: FinishedMesosRun): SuggestedChange<Mesos
   if (run.end.networkPartition !== undefined && stuck.length > 0)
     return { question: 'Are the tasks still stuck when the partition heals?', measure: 'stuck', ...HEAL_NETWORK_REMEDY }
   // The user has already compared two allocation modules.
-  if (run.original && run.original.scenario.config.allocator !== run.scenario.config.allocator) return undefined
+  if (run.originalScenario && run.originalScenario.config.allocator !== run.scenario.config.allocator) return undefined
   // After an action or a fault, the comparison would mix two causes, and would not answer the question.
   if (run.changes.length > 0 || tasks.some(({ attempt }) => attempt > 1)) return undefined
   // The outcome of that run would be about data locality again.

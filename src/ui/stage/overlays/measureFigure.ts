@@ -1,5 +1,6 @@
 import { least, sum } from 'd3-array'
 import { type RefObject, useEffect, useState } from 'react'
+import { flushSync } from 'react-dom'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { overlapArea, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { getElementRectInViewport } from '../../dom/cssZoom.ts'
@@ -14,11 +15,17 @@ export function useFigureMeasurement<Result>(
     const figure = typeof selectorOrRef === 'string' ? document.querySelector(selectorOrRef) : selectorOrRef.current
     if (figure === null) return
     let previous = ''
-    const update = () => {
+    let frame = 0
+    const measureNow = () => {
+      frame = 0
       const next = measure(figure)
       // Drawing the result may change the figure, which calls this function again.
-      if (JSON.stringify(next) !== previous) setResult({ ...next, figure })
+      if (JSON.stringify(next) !== previous) flushSync(() => setResult({ ...next, figure }))
       previous = JSON.stringify(next)
+    }
+    // Each measurement lays out the page, and a new step changes the figure several times before its frame.
+    const update = () => {
+      frame ||= requestAnimationFrame(measureNow)
     }
     const observer = new MutationObserver((changes) => {
       // Messages move in every frame of an animation, but the nodes stay.
@@ -29,6 +36,7 @@ export function useFigureMeasurement<Result>(
     update()
     return () => {
       observer.disconnect()
+      cancelAnimationFrame(frame)
       figure.removeEventListener('transitionend', update)
     }
   }, [selectorOrRef, measure])
