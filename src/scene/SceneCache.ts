@@ -14,14 +14,21 @@ function isSameData(a: unknown, b: unknown, depth: number): boolean {
   return keys.length === Object.keys(b).length && keys.every((key) => key in b && isSameData(a[key], b[key], depth - 1))
 }
 
-/** The last scene of a recording that no longer grows. */
+/** The most recently used scenes of a recording that no longer grows. */
 export class SceneCache {
-  #last: { readonly key: unknown; readonly scene: unknown } | undefined
+  readonly #capacity: number
+  #entries: readonly { readonly key: unknown; readonly scene: unknown }[] = []
+
+  constructor(capacity: number) {
+    this.#capacity = capacity
+  }
 
   /** Returns the result of `build(...args)`, which must be a pure function. */
   get<Args extends readonly unknown[], Scene>(build: (...args: Args) => Scene, ...args: Args): Scene {
     const key = [build, ...args]
-    if (!this.#last || !isSameData(this.#last.key, key, MAX_COMPARED_DEPTH)) this.#last = { key, scene: build(...args) }
-    return this.#last.scene as Scene
+    const known = this.#entries.find((entry) => isSameData(entry.key, key, MAX_COMPARED_DEPTH))
+    const entry = known ?? { key, scene: build(...args) }
+    this.#entries = [entry, ...this.#entries.filter((other) => other !== entry)].slice(0, this.#capacity)
+    return entry.scene as Scene
   }
 }

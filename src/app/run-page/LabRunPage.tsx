@@ -55,6 +55,7 @@ import { listTryItActions } from '../try-it/tryItActions.tsx'
 import { BackToExerciseLink } from './BackToExerciseLink.tsx'
 import styles from './LabRunPage.module.css'
 import { LabContext } from './labContext.ts'
+import { NextStepsPreparer } from './NextStepsPreparer.tsx'
 import { PresenterBar } from './PresenterBar.tsx'
 import { RunFailureNotice } from './RunFailureNotice.tsx'
 import { TopicBreadcrumb } from './TopicBreadcrumb.tsx'
@@ -77,11 +78,9 @@ interface Props {
 
 /** The page for a run of any lab: narration, figure and step controls. The panels open on demand. */
 export function LabRunPage(props: Props) {
-  return (
-    <BackgroundRenderer>
-      <RunPageOfShownStep {...props} />
-    </BackgroundRenderer>
-  )
+  const page = <RunPageOfShownStep {...props} />
+  const isLayer = props.WholeRunScope !== undefined
+  return <BackgroundRenderer>{isLayer ? page : <NextStepsPreparer>{page}</NextStepsPreparer>}</BackgroundRenderer>
 }
 
 function RunPageOfShownStep(props: Props) {

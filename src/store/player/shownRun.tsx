@@ -6,7 +6,7 @@ import { finishBackgroundRender, registerBackgroundRenderer, useBackgroundRender
 import { type AnimationTarget, usePlayer } from './player.ts'
 
 /** The states that decide which step a component shows. */
-interface ShownRun {
+export interface ShownRun {
   readonly session: SessionState
   readonly target: AnimationTarget
 }

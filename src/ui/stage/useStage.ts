@@ -1,10 +1,11 @@
-import { type RefObject, useMemo, useRef } from 'react'
+import { type RefObject, use, useEffect, useMemo, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FigureArea } from '../../scene/graphics/figureSpace.ts'
 import { useChosenNode, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './figureViews.tsx'
+import { PreparedScenesContext, recordVisibleSize, UnseenStageSizeContext } from './useScene.ts'
 import { useFigureArea } from './zoom/figureZoom.ts'
 
 /** Everything that a lab needs to know about the stage (the area that holds the figure) to lay out its figure. */
@@ -34,7 +35,10 @@ export function useStage<ToggleName extends string>(
     () => Object.fromEntries([...toggleOptions, TABLE_VIEW_TOGGLE].map(({ name, on }) => [name, switches[name] ?? on])),
     [toggleOptions, switches],
   ) as StageState<ToggleName>['toggles']
-  const size = useElementSize(box)
+  const prepared = use(PreparedScenesContext)
+  const measured = useElementSize(box)
+  useEffect(() => recordVisibleSize(prepared, measured), [prepared, measured])
+  const size = use(UnseenStageSizeContext) ?? measured
   const area = useFigureArea(size)
   return {
     box,

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest'
+import { expect, test, vi } from 'vitest'
 import { Frame } from '../../../src/engine/record/frame.ts'
 import { SceneCache } from '../../../src/scene/SceneCache.ts'
 
@@ -12,7 +12,7 @@ const inputOf = (changes = {}) => ({
 })
 
 test('an input that is built again finds its scene', () => {
-  const [cache, build] = [new SceneCache(), () => ({})]
+  const [cache, build] = [new SceneCache(2), () => ({})]
   expect(cache.get(build, inputOf())).toBe(cache.get(build, inputOf()))
 })
 
@@ -24,6 +24,12 @@ test.each([
   ['box', { box: { width: 390, height: 501 } }],
   ['toggle', { toggles: { table: true } }],
 ])('another %s gives another scene', (_part, changes) => {
-  const [cache, build] = [new SceneCache(), () => ({})]
+  const [cache, build] = [new SceneCache(2), () => ({})]
   expect(cache.get(build, inputOf())).not.toBe(cache.get(build, inputOf(changes)))
+})
+
+test('a full cache forgets the scene that was used least recently', () => {
+  const [cache, build] = [new SceneCache(2), vi.fn()]
+  for (const step of [1, 2, 1, 3, 1, 2]) cache.get(build, step)
+  expect(build.mock.calls.flat()).toEqual([1, 2, 3, 2])
 })
