@@ -1,4 +1,3 @@
-import { Suspense } from 'react'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { LoadingBoundary } from '../../../ui/LoadingBoundary.tsx'
