@@ -22,7 +22,7 @@ it.each([
   ['chord-fingers', { m: '3', nodes: '0, 1', node: '0', firstFinger: '0' }, [1, 0, 0]],
   ['chord-lookup', { ...CHORD, from: '8', key: '54', rule: 'beforeKey' }, [42, 56, [8, 42, 51, 56]]],
   ['chord-lookup', { ...CHORD, from: '8', key: '42', rule: 'atMostKey' }, [42, 42, [8, 42]]],
-  ['chord-lookup', { ...CHORD, from: '8', key: '5', rule: 'beforeKey' }, [8, [8]]],
+  ['chord-lookup', { ...CHORD, from: '8', key: '5', rule: 'beforeKey' }, [8, 8, [8]]],
   ['chord-fingers', { m: '3', nodes: '0, 1', node: '0, 1', firstFinger: '0' }, [1, 0, 0, 0, 0, 0]],
   ['chord-owner', { ...CHORD, keys: 'alpha = 7, beta = 7' }, [8, 8]],
   ['chord-join', { ...CHORD, keys: '24, 30', joins: '26' }, [32, 21, [24], [8, 14, 21, 56]]],
