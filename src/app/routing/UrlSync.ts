@@ -99,8 +99,9 @@ export class UrlSync {
       const isBehindPage = !isRunPageOpen()
       if (isBehindPage) return
       if (opened.cursor !== before.cursor || hasEnded) writer.writeSoon()
-      // Do not wait: until this write, a reload would open the step in the wrong mode.
-      if (hasEnded) writer.flush()
+      // Until this write, a reload would open the step in the wrong mode. So wait only for the other subscribers, one of
+      // which may change the mode.
+      if (hasEnded) queueMicrotask(() => writer.flush())
     }
   }
 

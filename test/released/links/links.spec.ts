@@ -50,6 +50,17 @@ test('a link of release c050a76 opens at its event', async ({ page }) => {
   await expect(page.getByRole('article')).toHaveCount(0)
 })
 
+test('a link to a key step of a long run never gains a stepping mode', async ({ page }) => {
+  const hash = '#/stack/stack-machine-dies/381/xhfskyt'
+  const hashes = new Set<string>()
+  const onNavigation = () => hashes.add(new URL(page.url()).hash)
+  page.on('framenavigated', onNavigation)
+  await openLink(page, hash)
+  await expect(page.locator('main[data-recording=false] [data-pace="keySteps"]')).toBeAttached()
+  page.off('framenavigated', onNavigation)
+  expect([...hashes]).toEqual([hash])
+})
+
 test('links of the first release open the same state', async ({ page }) => {
   for (const { kind, hash, title, narration, must, selector } of firstRelease) {
     await test.step(kind, async () => {
