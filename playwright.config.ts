@@ -9,8 +9,19 @@ if (chromium) process.env.CHROMIUM_PATH = chromium
 const origin = `http://127.0.0.1:${process.env.PREVIEW_PORT ?? 4173}`
 const path = '/any/path/'
 
+const V8_FLAGS = [
+  // A reused page keeps the app's compiled code, and collects garbage less often.
+  '--no-flush-bytecode',
+  '--min-semi-space-size=32',
+  // No core is idle, and most pages close before the last optimizing compiler has paid for its work.
+  '--single-threaded-gc',
+  '--no-turbofan',
+]
+
 export default defineConfig({
   testDir: 'test',
+  // Node.js strips the types of the app's modules several times as fast as Playwright compiles them.
+  build: { external: ['**/src/**/*.ts'] },
   outputDir: 'test-results/playwright',
   reporter: [['list'], ['json', { outputFile: 'test-results/playwright.json' }]],
   forbidOnly: Boolean(process.env.CI),
@@ -40,8 +51,7 @@ export default defineConfig({
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',
-        // A reused page then keeps the app's compiled code, and collects garbage less often. This saves a tenth of the time.
-        '--js-flags=--no-flush-bytecode --min-semi-space-size=32',
+        `--js-flags=${V8_FLAGS.join(' ')}`,
       ],
     },
   },

@@ -10,7 +10,7 @@ import { isSiteUpToDate } from './site-sources.mjs'
 
 const MAX_INITIAL_LOAD_KB = 200
 // Stops a stage that hangs. A busy machine may take several times as long as an idle one.
-const STAGE_TIMEOUT_MS = 60 * 60 * 1000
+const STAGE_TIMEOUT_MS = 3 * 60 * 60 * 1000
 
 export const reportFolder = join(root, 'test-results')
 const dist = join(root, 'dist')

@@ -10,5 +10,7 @@ const answer = createStaticFileHandler(builtWebAppFolder)
 createServer((request, response) => {
   const isInside = request.url?.startsWith(path)
   request.url = isInside ? request.url?.slice(path.length - 1) : '/outside'
+  // Compression gains nothing on the same machine, and takes time from the tests.
+  delete request.headers['accept-encoding']
   answer(request, response)
 }).listen(Number(port), '127.0.0.1')
