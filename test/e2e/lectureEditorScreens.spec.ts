@@ -92,6 +92,12 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
   await click(editor.addTextItem(page))
   await fill(editor.headline(page), 'Summary')
   await fill(editor.list(page), 'Hashing moves few keys.\nQuorums must overlap.')
+  const cutLabels = await page
+    .locator('label:has(+ small)')
+    .evaluateAll((labels) =>
+      labels.filter((label) => label.scrollWidth > label.clientWidth).map((label) => label.textContent),
+    )
+  expect(cutLabels, 'labels under their hints').toEqual([])
   await click(editor.add(page))
   await click(editor.addQuestionItem(page))
   await fill(editor.headline(page), 'How many blocks of 128 MB does a file of 130 MB need?')
