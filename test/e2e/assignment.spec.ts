@@ -16,9 +16,11 @@ import {
   enterPassword,
   saveTeacherFile,
 } from './support/assignmentTeacher.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, open, test } from './support/fixtures.ts'
 import { downloadWith, pickFiles, readScores, replayAnswer } from './support/grading.ts'
 import { newReturningVisitorContext } from './support/reusedPage.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 test.use({ fresh: true })
 

@@ -19,7 +19,7 @@ import { editor } from './locators/lectureEditor.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { createAssignment, saveTeacherFile } from './support/assignmentTeacher.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, open, test } from './support/fixtures.ts'
 import {
   deleteResults,
   downloadFromMenu,
@@ -30,6 +30,8 @@ import {
   readScores,
   replayAnswer,
 } from './support/grading.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 // The results also stay in memory, so a reused page would bring them into the next test.
 test.use({ fresh: true })

@@ -8,8 +8,10 @@ import { task } from './locators/study.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { copyStudentLink, createAssignment, downloadStudentCopy, saveTeacherFile } from './support/assignmentTeacher.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, open, test } from './support/fixtures.ts'
 import { openLectureFile } from './support/lectures.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 test.use({ fresh: true, viewport: { width: 1440, height: 900 } })
 

@@ -10,11 +10,13 @@ import { EDITED_STOP_SUFFIX, editor } from './locators/lectureEditor.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, open, test } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { plainNarration } from './support/model.ts'
 import { allowFullScreen, newReturningVisitorContext } from './support/reusedPage.ts'
 import { lastStep } from './support/stepping.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 test.use({
   fresh: true,

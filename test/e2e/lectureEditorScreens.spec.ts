@@ -16,9 +16,11 @@ import { questionEditor } from './locators/ownQuestions.ts'
 import { quorumExercise } from './locators/quorum.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { delayRequests, expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, delayRequests, expect, open, test } from './support/fixtures.ts'
 import { plainNarration } from './support/model.ts'
 import { lastStep } from './support/stepping.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 test.use({
   fresh: true,

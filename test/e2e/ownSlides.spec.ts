@@ -10,7 +10,9 @@ import { editor } from './locators/lectureEditor.ts'
 import { ownSlides } from './locators/ownSlides.ts'
 import { lecture } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, open, test, waitUntilReady } from './support/fixtures.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 test.use({
   fresh: true,

@@ -4,8 +4,10 @@ import { publicText } from '../support/scenarios.ts'
 import { EXPORT_COMMAND, exporting } from './locators/exporting.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
 import { downloadExport } from './support/downloadExport.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, open, test } from './support/fixtures.ts'
 import { chooseLectureFile, expectScreen, openLectureFile } from './support/lectures.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 test.use({ fresh: true })
 

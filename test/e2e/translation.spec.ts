@@ -9,6 +9,7 @@ import { practice } from './locators/practice.ts'
 import { question, study, task } from './locators/study.ts'
 import { teachPage } from './locators/topics.ts'
 import {
+  AT_ROOT_OF_ORIGIN,
   expect,
   openAsUser,
   showInvariants,
@@ -23,6 +24,8 @@ import { plainNarration } from './support/model.ts'
 import { withoutPainting } from './support/painting.ts'
 import { lastStep } from './support/stepping.ts'
 import { findTranslationProblems, imitateTranslation } from './support/translation.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 // The browser's page translation must cause no error and leave no stale text. The fixture `watch` reports the errors.
 test.use({ actionTimeout: 120_000, contextOptions: { reducedMotion: 'reduce' } })

@@ -6,7 +6,10 @@ import { editor } from '../e2e/locators/lectureEditor.ts'
 import { teachPage } from '../e2e/locators/topics.ts'
 import { handIn } from '../e2e/support/assignmentStudent.ts'
 import { enterPassword } from '../e2e/support/assignmentTeacher.ts'
-import { expect, test, waitUntilReady } from '../e2e/support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, test, waitUntilReady } from '../e2e/support/fixtures.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
+
 import releasedStorage from './65b39738-local-storage.json' with { type: 'json' }
 
 test.use({ fresh: true })

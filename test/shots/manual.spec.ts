@@ -1,5 +1,5 @@
 import { writeFileSync } from 'node:fs'
-import { expect, openAsUser, setPreferences, test } from '../e2e/support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, openAsUser, setPreferences, test } from '../e2e/support/fixtures.ts'
 import { modelOf } from '../e2e/support/model.ts'
 import { animatedWebp } from '../support/webp.ts'
 import { drawCallouts } from './manual/callouts.ts'
@@ -10,6 +10,8 @@ import { playWithRing } from './manual/playWithRing.ts'
 import { README_PICTURES } from './manual/readmePictures.ts'
 import { TOPIC_PICTURES } from './manual/topicPictures.ts'
 import { TUTORIAL_PICTURES } from './manual/tutorialPictures.ts'
+
+test.use(AT_ROOT_OF_ORIGIN)
 
 // `npm run shots` writes the pictures of the README and the manual, and the legends under the annotated pictures.
 test.use({

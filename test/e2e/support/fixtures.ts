@@ -95,6 +95,12 @@ export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
 
 export { expect }
 
+/**
+ * For `test.use`. By default, the site is in a folder, where private work needs a password. At the root of an origin it
+ * needs none, which saves a teacher's test some seconds after every load.
+ */
+export const AT_ROOT_OF_ORIGIN = { baseURL: `http://localhost:${process.env.PREVIEW_PORT ?? 4173}/` }
+
 /** Sets preferences before the page first loads. Preferences that the page stores later are not overwritten. */
 export function setPreferences(page: Page, preferences: Preferences) {
   return page.addInitScript(
