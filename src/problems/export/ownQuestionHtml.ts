@@ -7,8 +7,8 @@ import { groupNestedItems, isNestedItem, normalizeList } from '../../engine/lect
 import { listAcceptedTexts, type QuestionEntry, toAnswerChoice } from '../../engine/lecture/questionEntry.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { escapeHtml } from '../../engine/text/escapeHtml.ts'
-import { changeOutsideFormulas, splitBoldPhrases, splitFormulas } from '../../narration/story/formulaMarkup.ts'
-import { stripHeadlineMarkup } from '../../narration/story/keyStepClaims.ts'
+import { splitBoldPhrases, splitFormulas } from '../../narration/story/formulaMarkup.ts'
+import { toPlainHeadline } from '../../narration/story/plainHeadline.ts'
 import { formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
 import { ACCEPTED_LIST_NOTATIONS, formatCorrectAnswerAsInputText } from './typedAnswers.ts'
 
@@ -72,7 +72,7 @@ export function formatOwnQuestionHtml(question: OwnQuizQuestion, addImage: (imag
   const [, extension = '', base64 = ''] = /^data:image\/(\w+);base64,(.*)$/.exec(image?.src ?? '') ?? []
   const instruction = entry ? describeHowToType(entry) : select_all && 'Select all that apply.'
   return [
-    formatParagraph(changeOutsideFormulas(claim, hasFormulas, stripHeadlineMarkup)),
+    formatParagraph(toPlainHeadline(claim, figure ? 'run' : 'text', hasFormulas)),
     figure && formatImage({ extension: 'svg', bytes: new TextEncoder().encode(figure.svg) }, figure.alt),
     formatParagraph(paragraph),
     list?.length && formatListHtml(list, question),

@@ -35,7 +35,12 @@ export function AnswerGroups({ assignment, item, number, groups, onOpen }: Answe
   return (
     <section className={styles.section} data-answers={item.id}>
       <h2>
-        Item {number}. {item.kind === 'problem' ? item.stop.title : <PlainHeadline claim={item.keyStep.claim} />}
+        Item {number}.{' '}
+        {item.kind === 'problem' ? (
+          item.stop.title
+        ) : (
+          <PlainHeadline claim={item.keyStep.claim} stopKind={item.stop.kind} />
+        )}
       </h2>
       <p className={styles.modelAnswer}>
         {isWritten ? `Written answer, ${points}.` : `${points}.`}{' '}

@@ -77,7 +77,7 @@ function ItemRow({
       <th scope="row">
         <b className={styles.number}>{number}</b> <b>{item.stop.title}</b>{' '}
         <small>
-          <PlainHeadline claim={item.keyStep.claim} />
+          <PlainHeadline claim={item.keyStep.claim} stopKind={item.stop.kind} />
         </small>
       </th>
       <td>

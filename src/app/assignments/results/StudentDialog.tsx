@@ -86,7 +86,11 @@ export function StudentDialog({ assignment, items, marks, student, onClose }: St
                 <div className={styles.toolbar}>
                   <h3>
                     {number}.{' '}
-                    {item.kind === 'question' ? <PlainHeadline claim={item.keyStep.claim} /> : item.stop.title}
+                    {item.kind === 'question' ? (
+                      <PlainHeadline claim={item.keyStep.claim} stopKind={item.stop.kind} />
+                    ) : (
+                      item.stop.title
+                    )}
                   </h3>
                   {grade?.undecided && <span className={styles.undecided}>Undecided</span>}
                   {grade?.score} of {item.points}

@@ -22,7 +22,7 @@ export function ItemList({ label, items, isCompact, onOpen }: ItemListProps) {
               <b>{formatItemTitle(item)}</b> <small>{formatItemKind(item)}</small>
               {!isCompact && item.keyStep.claim !== item.stop.title && (
                 <span className={styles.headline}>
-                  <PlainHeadline claim={item.keyStep.claim} />
+                  <PlainHeadline claim={item.keyStep.claim} stopKind={item.stop.kind} />
                 </span>
               )}
             </span>

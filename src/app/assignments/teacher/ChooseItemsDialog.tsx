@@ -127,7 +127,7 @@ function OfferRow({
         </small>{' '}
         {kind !== 'problem' && (
           <small className={styles.headline}>
-            <PlainHeadline claim={stop.beats[0]?.claim ?? ''} />
+            <PlainHeadline claim={stop.beats[0]?.claim ?? ''} stopKind={stop.kind} />
           </small>
         )}
       </span>
