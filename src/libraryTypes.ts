@@ -313,6 +313,8 @@ export interface StudentGrade {
   readonly typedId?: string
   /** The course platform marks the hand-in as late. This does not change the score. */
   readonly late?: true
+  /** The status in Moodle's worksheet, as written. Present only if it is not understood, so it may mean late. */
+  readonly status?: string
   /** The points that the teacher has added to the total. They can be negative. */
   readonly adjustment?: { readonly points: number; readonly reason: string }
 }
@@ -340,6 +342,14 @@ export interface ClassGrades {
   readonly cases?: readonly {
     readonly kind: 'several-hand-ins' | 'several-ids' | 'other-id' | 'not-listed'
     readonly text: string
+    readonly files: readonly string[]
+  }[]
+  /** The students whose files are all in `rejected`, if a path or a typed ID names them. Absent if there are none. */
+  readonly ungraded?: readonly {
+    readonly name?: string
+    readonly id?: string
+    /** A short label, such as "File cannot be read". */
+    readonly problem: string
     readonly files: readonly string[]
   }[]
   /** The students of the class list who have no hand-in. Absent without a class list. */

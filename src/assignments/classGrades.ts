@@ -45,11 +45,18 @@ export function toClassGrades(assignment: LectureDocument, marks: ClassMarks): C
   const cases = marks.cases
     .filter(({ decision }) => decision === undefined)
     .map(({ kind, text, handIns }) => ({ kind, text, files: handIns.map(({ file }) => file) }))
+  const ungraded = marks.ungraded.map(({ name, id, problem, files }) => ({
+    ...(name !== undefined && { name }),
+    ...(id !== undefined && { id }),
+    problem,
+    files: files.map(({ file }) => file),
+  }))
   return {
     students: students.map(toStudentGrade),
     rejected: [...marks.rejected, ...uncounted],
     ...(replaced.length > 0 && { replaced }),
     ...(cases.length > 0 && { cases }),
+    ...(ungraded.length > 0 && { ungraded }),
     ...(roster && { missing: marks.missing.map(({ name, id }) => ({ name, ...(id !== undefined && { id }) })) }),
     ...(lapsed.length > 0 && { lapsed }),
     ...(warnings.length > 0 && { warnings }),

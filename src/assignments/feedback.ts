@@ -1,19 +1,28 @@
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
 import { findById } from '../engine/text/collections.ts'
+import { splitFormulas } from '../narration/story/formulaMarkup.ts'
+import { toPlainHeadline } from '../narration/story/plainHeadline.ts'
 import type { ClassGrades, ItemGrade, StudentGrade } from './grades.ts'
 import { listAssignmentItems } from './items.ts'
 import { formatUndecidedItems } from './undecided.ts'
+import { formatNameAndId, type UngradedStudent } from './ungradedStudents.ts'
 
-/** Removes the marks of a headline, which highlight a `*phrase*` and draw a node `[N3]`. */
-const toPlainHeadline = (claim: string) => claim.replace(/\*([^*]+)\*|\[([\w-]+)\]/g, '$1$2')
+/** Plain text cannot typeset a formula, so its source stays. An escaped dollar sign becomes the sign that it shows. */
+const toPlainText = (text: string, hasFormulas: boolean | undefined): string =>
+  hasFormulas
+    ? splitFormulas(text)
+        .map((part) => (typeof part === 'string' ? part : part.source))
+        .join('')
+    : text
 
-function explainScore({ score, max, reason, undecided, automatic, comment }: ItemGrade): string {
-  // The grader's reason names the correct answer, but it would contradict full points.
-  const isCheckUseful = automatic !== undefined && !automatic.undecided && score < max
+function explainScore({ reason, undecided, automatic, comment }: ItemGrade, hasFormulas: boolean | undefined): string {
   return [
-    undecided ? `Undecided. ${reason}` : reason,
-    ...(isCheckUseful ? [`Automatic check: ${automatic.reason}`] : []),
+    toPlainText(undecided ? `Undecided. ${reason}` : reason, hasFormulas),
     ...(comment ? [`Comment: ${comment}`] : []),
+    // Only the grader's reason names the correct answer and explains it.
+    ...(automatic
+      ? [`Automatic check, before your teacher’s decision: ${toPlainText(automatic.reason, hasFormulas)}`]
+      : []),
   ].join('\n')
 }
 
@@ -24,16 +33,20 @@ function describeAdjustment({ adjustment }: StudentGrade): string[] {
 }
 
 function nameItems(assignment: LectureDocument, grades: readonly ItemGrade[]) {
+  const { formulas } = assignment
   return listAssignmentItems(assignment).flatMap(({ id, kind, stop, keyStep }, i) => {
     const grade = findById(grades, id)
-    const headline = toPlainHeadline(keyStep.claim)
+    const headline = toPlainText(toPlainHeadline(keyStep.claim, stop.kind, formulas), formulas)
     // The headline of a practice screen does not say what the problem is about.
     const title = { question: headline, task: headline, problem: stop.title }[kind]
     if (grade === undefined) return []
+    const isChoice = kind === 'question' && keyStep.entry === undefined
     return {
       ...grade,
       name: `${i + 1}. ${title}`,
-      reason: explainScore(grade),
+      // A typed answer has no markup.
+      answer: grade.answer && toPlainText(grade.answer, isChoice && formulas),
+      reason: explainScore(grade, formulas),
     }
   })
 }
@@ -57,6 +70,17 @@ export function formatFeedback(assignment: LectureDocument, student: StudentGrad
     ...describeUndecidedItems(student),
   ].join('\n')
   return `${[head, ...items, ...(student.notes ?? [])].join('\n\n')}\n`
+}
+
+/** Tells a student why there is no score. The teacher's folders are left out of the file names. */
+export function formatFeedbackWithoutScore({ title }: LectureDocument, student: UngradedStudent): string {
+  const head = [
+    title,
+    `Student: ${formatNameAndId(student)}`,
+    `${student.problem}. You have no score for this assignment yet, so please contact your teacher.`,
+  ].join('\n')
+  const files = student.files.map(({ file, reason }) => `${file.split(/[\\/]/).at(-1)}: ${reason}`)
+  return `${[head, ...files].join('\n\n')}\n`
 }
 
 /** Without the two formats, Gradescope would read a student's text as HTML. */

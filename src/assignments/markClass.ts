@@ -4,7 +4,7 @@ import type { Roster, RosterStudent } from '../loading/readRoster.ts'
 import { type AnswerGroup, groupEqualAnswers, indexAnswerDecisions } from './answerGroups.ts'
 import { getAnswerKey, getKeyOfTypedId } from './decisionKeys.ts'
 import { createDecisions } from './decisions.ts'
-import type { ItemGrade } from './grades.ts'
+import type { ItemGrade, RejectedFile } from './grades.ts'
 import { type IdentifiedHandIn, identifyHandIns, indexRoster } from './identifyHandIns.ts'
 import { findIdentityCases, type IdentityCase } from './identityCases.ts'
 import { listAssignmentItems } from './items.ts'
@@ -12,6 +12,7 @@ import { findLapsedDecisions } from './lapsedDecisions.ts'
 import { applyAdjustment, applyAnswerDecision, type MarkedStudent, summarizeStudent } from './markStudent.ts'
 import type { HandInSelection } from './selectHandIns.ts'
 import { formatSubmitter, getSubmitterKey } from './submitter.ts'
+import { findUngradedStudents, type UngradedStudent } from './ungradedStudents.ts'
 
 /** The automatic grades of all items, by the `fingerprint` of a hand-in. */
 export type GradesByFingerprint = ReadonlyMap<string, readonly ItemGrade[]>
@@ -21,14 +22,16 @@ export interface TeacherInput {
   readonly roster?: Roster | undefined
 }
 
-export interface ClassMarks extends Pick<HandInSelection, 'rejected' | 'replaced'> {
+export interface ClassMarks extends Pick<HandInSelection, 'replaced'> {
+  readonly rejected: readonly RejectedFile[]
   /** One entry for each hand-in that counts, in the order of the IDs. */
   readonly students: readonly MarkedStudent[]
   /** The open and the decided cases. The hand-ins of an open case are not in `students`. */
   readonly cases: readonly IdentityCase<MarkedStudent>[]
   readonly answers: readonly AnswerGroup[]
   readonly roster: Roster | undefined
-  /** The students of the class list for whom no hand-in counts or waits in an open case. */
+  readonly ungraded: readonly UngradedStudent[]
+  /** The other students of the class list for whom no hand-in counts or waits in an open case. */
   readonly missing: readonly RosterStudent[]
   /** One sentence for each decision that no longer applies. */
   readonly lapsed: readonly string[]
@@ -71,6 +74,7 @@ export function markClass(
       ...(name && { name }),
       ...(submitter && { submitter: formatSubmitter(submitter) }),
       ...((submitter?.isLate || listed?.isLate) && { late: true }),
+      ...(listed?.unknownStatus && { status: listed.unknownStatus }),
       handIn,
       key,
       keys: [owner, getKeyOfTypedId(id)],
@@ -93,7 +97,10 @@ export function markClass(
     .map((student) => applyAdjustment(student, decisions.adjustments))
     .sort((a, b) => collator.compare(a.id, b.id))
   const cases = gradedCases.map((one) => ({ ...one, handIns: one.handIns.map((handIn) => mark(handIn)) }))
+  const countedKeys = students.flatMap(({ keys }) => keys)
+  const ungraded = findUngradedStudents(rejected, { handIns, countedKeys, roster, index })
   const present = new Set([
+    ...ungraded.map(({ listed }) => listed),
     ...students.map(({ listed }) => listed),
     ...cases.flatMap(({ decision, handIns: group }) => (decision ? [] : group.map(({ listed }) => listed))),
     ...handIns.filter((one) => !isGraded(one)).map(({ listed }) => listed),
@@ -104,7 +111,8 @@ export function markClass(
     answers: groupEqualAnswers(items, students, findDecision),
     roster,
     missing: roster?.students.filter((row) => !present.has(row) && !row.isTestStudent) ?? [],
-    rejected,
+    ungraded,
+    rejected: rejected.map(({ file, reason }) => ({ file, reason })),
     replaced,
     // A hand-in that is not graded yet may still have the answer of a decision.
     ...(handIns.every(isGraded)

@@ -1,11 +1,13 @@
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
-import { formatCsv, formatSpreadsheetCsv } from '../engine/text/csv.ts'
+import { formatSpreadsheetCsv } from '../engine/text/csv.ts'
 import { sumOfField } from '../protocols/collections.ts'
-import { fillInRoster } from './fillInRoster.ts'
+import { formatCanvasGradebook, formatCanvasTable } from './canvasGradebook.ts'
 import { listAssignmentItems } from './items.ts'
 import type { ClassMarks } from './markClass.ts'
 import { type MarkedStudent, roundScore } from './markStudent.ts'
+import { fillInMoodleWorksheet } from './moodleWorksheet.ts'
 import { formatUndecidedItems } from './undecided.ts'
+import { formatNameAndId } from './ungradedStudents.ts'
 
 export interface PlatformGradebook {
   /** Undefined for a plain table of IDs and scores. */
@@ -13,7 +15,26 @@ export interface PlatformGradebook {
   readonly text: string
   /** Remarks for the teacher before the import, such as the students who get no mark. */
   readonly warnings: readonly string[]
+  /** The rules of the platform that the teacher must know for the import. */
+  readonly instructions: readonly string[]
 }
+
+const MOODLE_WORKSHEET_INSTRUCTIONS = [
+  'Moodle skips each student whose mark has changed since you downloaded the worksheet, also by an earlier upload. To upload corrected marks, use a new worksheet as the class list, or tick “Allow updating records that have been modified more recently in Moodle than in the spreadsheet”.',
+  'If you tick that box, the worksheet also overwrites the marks and feedback comments that you have since changed in Moodle.',
+]
+
+const TYPED_ID_INSTRUCTIONS = [
+  'The IDs are as the students typed them. Moodle cancels the whole import if one ID is unknown. To check the IDs, add a class list.',
+]
+
+const listCanvasTableInstructions = (max: number) => [
+  `Check in Canvas’s preview that the marks go to the right assignment, and that it has ${max} points.`,
+  'This table also overwrites “EX” (excused). To keep that mark, add Canvas’s gradebook export as the class list.',
+]
+
+export const findPlatform = ({ roster, students }: ClassMarks): PlatformGradebook['platform'] =>
+  roster?.platform ?? (students.some(({ account }) => account?.platform === 'Canvas') ? 'Canvas' : undefined)
 
 /**
  * Returns the file that the course platform imports. A mark that is not final is left out.
@@ -30,7 +51,8 @@ export function formatPlatformGradebook(
   const warnings = marks.cases.flatMap(({ text, decision }) =>
     decision ? [] : `${text} No mark is written until you decide.`,
   )
-  const isCanvas = marks.students.some(({ account }) => account?.platform === 'Canvas')
+  for (const student of marks.ungraded)
+    warnings.push(`No mark is written for ${formatNameAndId(student)}. ${student.problem}.`)
   const byId = Map.groupBy(marks.students, ({ id }) => id.toLowerCase())
   const findObstacle = (student: MarkedStudent): string | undefined => {
     const undecided = formatUndecidedItems(student)
@@ -47,26 +69,21 @@ export function formatPlatformGradebook(
     return obstacle === undefined
   })
   if (roster) {
-    const filled = fillInRoster(roster, final, { title: assignment.title, max, column })
-    return { platform: roster.platform, text: filled.text, warnings: [...filled.warnings, ...warnings] }
+    const isMoodle = roster.platform === 'Moodle'
+    const filled = isMoodle
+      ? fillInMoodleWorksheet(roster, final, max)
+      : formatCanvasGradebook(roster, final, { title: column ?? assignment.title, max })
+    return {
+      platform: roster.platform,
+      text: filled.text,
+      warnings: [...filled.warnings, ...warnings],
+      instructions: isMoodle ? MOODLE_WORKSHEET_INSTRUCTIONS : [],
+    }
   }
-  if (isCanvas) return { platform: 'Canvas', text: formatCanvasTable(assignment.title, max, final), warnings }
+  if (findPlatform(marks) === 'Canvas') {
+    const text = formatCanvasTable(assignment.title, final)
+    return { platform: 'Canvas', text, warnings, instructions: listCanvasTableInstructions(max) }
+  }
   const text = formatSpreadsheetCsv([['Student ID', 'Score'], ...final.map(({ id, score }) => [id, score])])
-  return { platform: undefined, text, warnings }
-}
-
-/** Canvas looks at the column “ID” first, so only its own number may be there, and never a typed ID. */
-function formatCanvasTable(title: string, max: number, students: readonly MarkedStudent[]): string {
-  return formatCsv([
-    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', title],
-    ['Points Possible', '', '', '', '', max],
-    ...students.map(({ account, name, id, score }) => [
-      name ?? id,
-      account?.platform === 'Canvas' ? account.id : '',
-      id,
-      '',
-      '',
-      score,
-    ]),
-  ])
+  return { platform: undefined, text, warnings, instructions: TYPED_ID_INSTRUCTIONS }
 }

@@ -2,7 +2,7 @@ import type { HandIn } from '../engine/lecture/handIn.ts'
 import { LECTURE_SCHEMA_VERSION } from '../engine/lecture/lecture.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
 import { decodeText } from '../loading/decodeText.ts'
-import { readHandIn } from '../loading/readHandIn.ts'
+import { readHandIn, readStudentOfDamagedHandIn } from '../loading/readHandIn.ts'
 import type { HandInFile, RejectedFile } from './grades.ts'
 import { normalizeStudentId } from './items.ts'
 import { findSubmitter, getSubmitterKey, type Submitter } from './submitter.ts'
@@ -26,6 +26,8 @@ export interface ReceivedHandIn extends FileOrigin {
 }
 
 interface UnreadableFile extends FileOrigin, RejectedFile {
+  /** The student ID at the start of a damaged hand-in. */
+  readonly typedId?: string | undefined
   /** The text of a file that may be an assignment. */
   readonly lectureText?: string | undefined
 }
@@ -65,7 +67,12 @@ function readContent(file: string, unpacked: HandInFile | RejectedFile) {
   if ('reason' in unpacked) return refuse(unpacked.reason)
   const { content } = unpacked
   const parsed = readHandIn(content)
-  if (!parsed.ok) return { ...refuse(parsed.reason, content.length), lectureText: readLectureText(content) }
+  if (!parsed.ok)
+    return {
+      ...refuse(parsed.reason, content.length),
+      typedId: readStudentOfDamagedHandIn(content),
+      lectureText: readLectureText(content),
+    }
   const { handIn, notes } = parsed
   return { handIn, notes, fingerprint: toCanonicalJson({ ...handIn, student: normalizeStudentId(handIn.student) }) }
 }

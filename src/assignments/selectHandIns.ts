@@ -3,17 +3,25 @@ import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import type { RejectedFile, ReplacedFile } from './grades.ts'
 import { normalizeStudentId } from './items.ts'
 import type { ReceivedFile, ReceivedHandIn } from './receiveFiles.ts'
-import { formatSubmitter, getSubmitterKey } from './submitter.ts'
+import { formatSubmitter, getSubmitterKey, type Submitter } from './submitter.ts'
 
 /** `copies` names the other files that hold the same hand-in. */
 type WithCopies<File> = File & { readonly copies: readonly string[] }
 
 export type SelectedHandIn = WithCopies<ReceivedHandIn>
 
+/** A rejected file, with all that is known about its student. */
+export interface RejectedSubmission extends RejectedFile {
+  readonly submitter: Submitter | undefined
+  readonly typedId: string | undefined
+  /** True for a hand-in that belongs to another assignment. */
+  readonly isReadable: boolean
+}
+
 export interface HandInSelection {
   /** By normalized student ID. If a student has several hand-ins, the teacher must choose one. */
   readonly handInsByStudent: ReadonlyMap<string, readonly [SelectedHandIn, ...SelectedHandIn[]]>
-  readonly rejected: readonly RejectedFile[]
+  readonly rejected: readonly RejectedSubmission[]
   readonly replaced: readonly ReplacedFile[]
 }
 
@@ -24,7 +32,7 @@ export interface HandInSelection {
 export function selectHandIns(received: readonly ReceivedFile[], assignmentId?: string): HandInSelection {
   const { current, replaced } = applyLaterDownloads(received)
   const handIns: SelectedHandIn[] = []
-  const rejected: RejectedFile[] = []
+  const rejected: RejectedSubmission[] = []
   const nameCounts = new Map<string, number>()
   // Files from different folders may arrive under the same name.
   const toUniqueName = (name: string): string => {
@@ -33,11 +41,13 @@ export function selectHandIns(received: readonly ReceivedFile[], assignmentId?: 
   }
   for (const one of mergeIdenticalFiles(withoutFalseSubmitters(current))) {
     const file = toUniqueName(one.file)
-    if ('reason' in one) rejected.push({ file, reason: one.reason })
+    const { submitter } = one
+    if ('reason' in one) rejected.push({ file, reason: one.reason, submitter, typedId: one.typedId, isReadable: false })
     else if (one.handIn.assignment === (assignmentId ?? one.handIn.assignment)) handIns.push({ ...one, file })
     else {
       const other = quoteUserInput(one.handIn.assignment)
-      rejected.push({ file, reason: `This hand-in is for another assignment: ${other}, not “${assignmentId}”.` })
+      const reason = `This hand-in is for another assignment: ${other}, not “${assignmentId}”.`
+      rejected.push({ file, reason, submitter, typedId: one.handIn.student, isReadable: true })
     }
   }
   const handInsByStudent = Map.groupBy(handIns, ({ handIn }) => normalizeStudentId(handIn.student))

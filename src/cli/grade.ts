@@ -1,7 +1,7 @@
+import { findCanvasColumns } from '../assignments/canvasGradebook.ts'
 import { toClassGrades } from '../assignments/classGrades.ts'
 import { formatGradescopeFailure, formatGradescopeResults } from '../assignments/feedback.ts'
-import { createFeedbackZip } from '../assignments/feedbackZip.ts'
-import { findRosterColumns } from '../assignments/fillInRoster.ts'
+import { createFeedbackZip, listFeedbackInstructions } from '../assignments/feedbackZip.ts'
 import { markHandIns } from '../assignments/grade.ts'
 import { formatGradebookCsv } from '../assignments/gradebookCsv.ts'
 import type { ClassGrades } from '../assignments/grades.ts'
@@ -9,6 +9,7 @@ import type { TeacherInput } from '../assignments/markClass.ts'
 import { createModelHandIn } from '../assignments/modelAnswers.ts'
 import { formatPlatformGradebook } from '../assignments/platformGradebook.ts'
 import { findAssignmentProblems } from '../assignments/replayability.ts'
+import { formatNameAndId } from '../assignments/ungradedStudents.ts'
 import { serializeHandIn } from '../engine/lecture/handIn.ts'
 import { getValueOrThrow, loadAssignmentFromText } from '../library/gradeClass.ts'
 import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
@@ -45,6 +46,8 @@ function refuse(path: string, text: string): never {
 
 /** A student's text must not send control codes to the terminal. */
 const warn = (warning: string) => console.error(`Warning: ${warning.replace(/\p{Cc}/gu, ' ')}`)
+
+const printNote = (note: string) => console.error(`Note: ${note}`)
 
 function writeIfNamed(path: string | undefined, createContent: () => string | Uint8Array): void {
   if (path !== undefined) writeOutputFile(resolveUserPath(path), createContent())
@@ -94,11 +97,15 @@ async function gradeFiles(file: string, paths: readonly string[], options: CliOp
   }
   writeIfNamed(options.csv, () => formatGradebookCsv(assignment, grades))
   writeIfNamed(options.gradebook, () => {
-    const { text, warnings } = formatPlatformGradebook(assignment, marks, column)
+    const { text, warnings, instructions } = formatPlatformGradebook(assignment, marks, column)
     for (const warning of warnings) warn(warning)
+    for (const instruction of instructions) printNote(instruction)
     return text
   })
-  writeIfNamed(options.feedback, () => createFeedbackZip(assignment, marks.students))
+  writeIfNamed(options.feedback, () => {
+    for (const instruction of listFeedbackInstructions(marks)) printNote(instruction)
+    return createFeedbackZip(assignment, marks)
+  })
   await writeJsonLine(grades)
 }
 
@@ -118,7 +125,7 @@ async function readTeacherInput(assignmentId: string, options: CliOptionValues):
   if (column !== undefined) {
     if (roster?.platform !== 'Canvas' || options.gradebook === undefined)
       refuse('--column', 'this option needs --gradebook, and Canvas’s gradebook export as --roster')
-    if (findRosterColumns(roster, column).length !== 1)
+    if (findCanvasColumns(roster, column).length !== 1)
       refuse(
         '--column',
         `expected one column of the class list: ${roster.columns.map(({ title }) => `“${title}”`).join(', ') || 'it has none'}`,
@@ -131,6 +138,7 @@ function listResultWarnings({
   students,
   replaced = [],
   cases = [],
+  ungraded = [],
   missing = [],
   lapsed = [],
   warnings = [],
@@ -140,8 +148,12 @@ function listResultWarnings({
     ...replaced.map(({ file, replacedBy }) => `${file} was replaced by a later download: ${replacedBy.join(', ')}`),
     ...cases.map(({ text }) => `${text} This case needs your decision.`),
     ...lapsed,
-    ...missing.map(({ name, id }) => `${name}${id === undefined ? '' : ` (${id})`} has no hand-in.`),
+    ...ungraded.map((one) => `${formatNameAndId(one)} has no score. ${one.problem}: ${one.files.join(', ')}`),
+    ...missing.map((one) => `${formatNameAndId(one)} has no hand-in.`),
     ...students.flatMap(({ id, late }) => (late ? `${id} handed in late.` : [])),
+    ...[...Map.groupBy(students, ({ status }) => status)].flatMap(([status, group]) =>
+      status ? `The class list has the status “${status}” for ${group.map(({ id }) => id).join(', ')}.` : [],
+    ),
     ...students.flatMap(({ file, items }) =>
       items.flatMap(({ id, undecided, reason }) => (undecided ? `${file}: ${id} is undecided. ${reason}` : [])),
     ),

@@ -36,6 +36,17 @@ export function readHandIn(content: Uint8Array | string): ParsedHandIn {
   }
 }
 
+/** Matches the start of a hand-in as the app writes it, up to the end of the student's ID. */
+const START_OF_HAND_IN = /^\s*\{\s*"schema"\s*:\s*"clusterscope-handin\/[^{]*?"student"\s*:\s*"([^"\\]+)"/
+const START_OF_HAND_IN_bytes = 4000
+
+/** Returns the student ID of a hand-in that cannot be read, if its start is intact. */
+export function readStudentOfDamagedHandIn(content: Uint8Array | string): string | undefined {
+  const start = decodeText(content.slice(0, START_OF_HAND_IN_bytes), { isPrefix: true }) ?? ''
+  const student = START_OF_HAND_IN.exec(start)?.[1]?.trim()
+  return student && student.length <= MAX_STUDENT_ID_LENGTH ? student : undefined
+}
+
 function validateHandIn(document: unknown): ParsedHandIn {
   const { schema, version, assignment, student, answers, ...others } = fieldsOf(document)
   if (schema !== HAND_IN_SCHEMA_VERSION) return refuse(explainWrongSchema(typeof schema === 'string' ? schema : ''))

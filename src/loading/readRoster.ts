@@ -15,12 +15,18 @@ const DELIMITERS = [',', ';', '\t']
 export interface RosterStudent {
   /** Such as "Moodle 5101" or "Canvas 3101". */
   readonly key: string
+  readonly platformId: string
+  /** Without a name, as with anonymous marking, the platform's identifier, such as "Participant 5101". */
   readonly name: string
   /** Undefined if the list has no student ID for this student. */
   readonly id: string | undefined
   /** Everything that the student may have typed as an ID. */
   readonly aliases: readonly string[]
   readonly isLate: boolean
+  /** Moodle's status as written, if it is not understood. It may say that the hand-in is late. */
+  readonly unknownStatus: string | undefined
+  /** Moodle refuses a mark for this student. */
+  readonly isLocked: boolean
   /** Canvas adds a student to a course when a teacher tries the student's view. */
   readonly isTestStudent: boolean
   readonly row: CsvTableRow
@@ -32,13 +38,13 @@ export interface Roster {
   readonly students: readonly RosterStudent[]
   /** The columns that can take marks. `max` is the text of the platform's maximum, such as "10,00". */
   readonly columns: readonly { readonly index: number; readonly title: string; readonly max: string }[]
+  readonly copiedColumns: RosterLayout['copied']
   readonly text: string
   readonly hasByteOrderMark: boolean
   readonly delimiter: string
   readonly header: CsvTableRow
   /** All rows below the header. */
   readonly rows: readonly CsvTableRow[]
-  readonly pointsPossible: CsvTableRow | undefined
 }
 
 const PLATFORM_ID_FORMATS = {
@@ -47,6 +53,9 @@ const PLATFORM_ID_FORMATS = {
 } as const
 
 const LATE_STATUS = /\blate\b|zu spät|verspätet|en retard|\btarde\b|in ritardo/i
+/** Matches the parts of a status that say nothing about lateness. Moodle joins the parts with " - ". */
+const ORDINARY_STATUS =
+  /^(?:|submitted(?: for grading)?|no submission|graded|released|zur bewertung abgegeben|keine abgabe|bewertet)$/i
 const NUMBER = /^\d[\d.,]*$/
 
 const readCell = (row: CsvTableRow | undefined, column: number | undefined): string =>
@@ -107,7 +116,8 @@ function readRows(table: RosterTable, layout: RosterLayout): ParsedInput<Roster>
     if (earlier) return refuse(`repeats the student of row ${earlier.row.number}`)
     if (layout.max !== undefined && !NUMBER.test(readCell(row, layout.max)))
       return refuse('has no maximum grade. In Moodle, set the assignment’s grade type to “Point”')
-    students.set(key, { key, name: name || key, row, ...readStudentDetails(row, name, layout) })
+    const shownName = name || (platform === 'Moodle' ? identifier : key)
+    students.set(key, { key, platformId, name: shownName, row, ...readStudentDetails(row, name, layout) })
   }
   if (students.size === 0) return invalidInputResult('This class list has no students.')
   const columns = layout.grades.flatMap((index) => {
@@ -115,16 +125,24 @@ function readRows(table: RosterTable, layout: RosterLayout): ParsedInput<Roster>
     // Canvas marks its totals as “(read only)”.
     return max.startsWith('(') ? [] : { index, title: (header.cells[index] as CsvTableCell).value, max }
   })
-  return { ok: true, value: { ...table, platform, students: [...students.values()], columns, pointsPossible } }
+  return {
+    ok: true,
+    value: { ...table, platform, students: [...students.values()], columns, copiedColumns: layout.copied },
+  }
 }
 
 function readStudentDetails(row: CsvTableRow, name: string, layout: RosterLayout) {
   const readCells = (columns: readonly number[]) => columns.flatMap((column) => readCell(row, column) || [])
   const values = readCells([...layout.ids, ...layout.aliases])
+  const status = readCell(row, layout.status)
+  const isLate = LATE_STATUS.test(status.normalize('NFKC'))
+  const isUnderstood = isLate || status.split(' - ').every((part) => ORDINARY_STATUS.test(part))
   return {
     id: readCells(layout.ids)[0],
     aliases: [...new Set(values.flatMap((value) => [value, value.split('@')[0] || value]))],
-    isLate: LATE_STATUS.test(readCell(row, layout.status).normalize('NFKC')),
+    isLate,
+    unknownStatus: isUnderstood ? undefined : status,
+    isLocked: /^(?:no|nein)$/i.test(readCell(row, layout.isChangeable)),
     isTestStudent: layout.platform === 'Canvas' && /^(?:student, test|test student)$/i.test(name),
   }
 }

@@ -68,18 +68,19 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
   await page.goto('./#/grade')
   await expect(gradingPage.addFiles(page)).toBeVisible()
   await dropFiles(page, [zip])
-  await expect(gradingPage.headline(page)).toHaveText(/^3 students .* 1 file /)
+  await expect(gradingPage.headline(page)).toHaveText(/^4 students .* 1 file /)
   await expect(gradingPage.assignment(page)).toHaveValue(assignment.id)
   await expect(gradingPage.automaticChoice(page)).toBeVisible()
   expect(await readScores(page)).toEqual(Object.fromEntries(expected.students.map(({ id, score }) => [id, score])))
   await expect(gradingPage.rejected(page)).toContainText('report.pdf')
+  await expect(gradingPage.ungraded(page)).toContainText('File cannot be read')
   await expect(gradingPage.notes(page)).toContainText('../<b>s3')
   await expectNoViolations(page, 'class results')
 
   const csv = await downloadFromMenu(page, gradingPage.downloadCsv)
   expect(String(csv.content)).toBe(formatGradebookCsv(assignment, expected))
   const feedback = unzipSync((await downloadFromMenu(page, gradingPage.downloadAllFeedback)).content)
-  expect(Object.keys(feedback)).toEqual([2, 0, 1].map((i) => `Student_${i}_assignsubmission_file/feedback.txt`))
+  expect(Object.keys(feedback)).toEqual([2, 0, 1, 3].map((i) => `Student_${i}_assignsubmission_file/feedback.txt`))
   const single = await downloadWith(gradingPage.downloadFeedback(await openStudent(page, 's2')))
   expect(String(single.content)).toBe(strFromU8(feedback['Student_1_assignsubmission_file/feedback.txt']))
   await page.keyboard.press('Escape')
@@ -183,7 +184,11 @@ test('decisions survive a reload and a second tab, and the downloads equal the c
     ...flags,
   ])
   const download = async (entry: typeof gradingPage.downloadCsv) => (await downloadFromMenu(page, entry)).content
-  expect(String(await download(gradingPage.downloadClassList))).toBe(readFileSync(path(files.gradebook), 'utf8'))
+  await gradingPage.downloadMenu(page).click()
+  await gradingPage.downloadClassList(page).click()
+  await expect(page.getByRole('dialog')).toContainText('“Allow updating records that have been modified')
+  const worksheet = await downloadWith(gradingPage.confirmDownload(page))
+  expect(String(worksheet.content)).toBe(readFileSync(path(files.gradebook), 'utf8'))
   expect(String(await download(gradingPage.downloadCsv))).toBe(readFileSync(path(files.csv), 'utf8'))
   expect(unzipSync(await download(gradingPage.downloadAllFeedback))).toEqual(
     unzipSync(readFileSync(path(files.feedback))),
@@ -197,6 +202,48 @@ test('decisions survive a reload and a second tab, and the downloads equal the c
   await gradingPage.toDecideTab(page).click()
   await expect(gradingPage.lapsed(page)).toContainText('s1')
   expect(await readScores(page)).toEqual({ ...scores, s1: max - 1 })
+})
+
+test('no typed text or click is lost, and the page says which decisions are safe', async ({ page }) => {
+  await page.addInitScript(() => {
+    const isGranted = async () => sessionStorage.getItem('isGranted') !== null
+    Object.assign(navigator.storage, { persist: isGranted, persisted: isGranted })
+  })
+  const assignment = await publicLecture('assignment-quorums')
+  await page.goto('./#/grade')
+  await pickFiles(page, [await createFile(assignment, 's1', { [QUESTION]: 'four' })])
+  const { s1 } = await readScores(page)
+  await expect(gradingPage.decisionsReminder(page)).toBeHidden()
+
+  await test.step('a double click sets the points', async () => {
+    await gradingPage.toDecideTab(page).click()
+    await gradingPage.points(page, 1).dblclick()
+    expect(await readScores(page)).toEqual({ s1: s1 + 1 })
+  })
+  await test.step('closing the dialog applies an adjustment, or reports and keeps an incomplete one', async () => {
+    await gradingPage.adjustBy(await openStudent(page, 's1')).fill('-2')
+    await page.keyboard.press('Escape')
+    await expect(page.getByText('Could not apply the adjustment for s1')).toBeVisible()
+    const dialog = await openStudent(page, 's1')
+    await expect(gradingPage.adjustBy(dialog)).toHaveValue('-2')
+    await gradingPage.adjustmentReason(dialog).fill('Late')
+    await page.keyboard.press('Escape')
+    await expect.poll(() => readScores(page)).toEqual({ s1: s1 - 1 })
+  })
+  await test.step('the page offers a file, and reminds the teacher until it holds every decision', async () => {
+    await expect(gradingPage.storageStatus(page)).toContainText('the browser may delete them')
+    await expect(gradingPage.decisionsReminder(page)).toBeVisible()
+    expect(String((await downloadWith(gradingPage.downloadDecisionsInFooter(page))).content)).toContain('Late')
+    await expect(gradingPage.decisionsReminder(page)).toBeHidden()
+    await expect(gradingPage.saved(page)).toBeVisible()
+    await page.evaluate(() => sessionStorage.setItem('isGranted', ''))
+    await page.reload()
+    await expect(gradingPage.storageStatus(page)).toContainText('They stay until')
+    await gradingPage.toDecideTab(page).click()
+    await expect(gradingPage.decisionsReminder(page)).toBeHidden()
+    await gradingPage.points(page, 0).click()
+    await expect(gradingPage.decisionsReminder(page)).toBeVisible()
+  })
 })
 
 test('the assignment is read from a folder, and the teacher chooses between two files with one ID', async ({
@@ -240,11 +287,11 @@ test('a later download replaces the files of its submitters, and undecided answe
   }
   await page.goto('./#/grade')
   await pickFiles(page, [zip('moodle.zip', { 1: s1, 2: s2.slice(0, -9), 4: s4, 6: '%PDF-1.7' })])
-  await expect(gradingPage.headline(page)).toHaveText(/^2 students .* 2 files /)
+  await expect(gradingPage.headline(page)).toHaveText(/^4 students .* 2 files /)
 
   const s3 = await create('s3', { [QUESTION]: 'R = 40' })
   await pickFiles(page, [zip('moodle (1).zip', { 2: s2, 3: s3, 4: s4, 5: s4, 6: '%PDF-1.7' })])
-  await expect(gradingPage.headline(page)).toHaveText(/^5 students .* 1 file .* 2 cases /)
+  await expect(gradingPage.headline(page)).toHaveText(/^6 students .* 1 file .* 2 cases /)
   await expect(gradingPage.copiedFile(page)).toBeVisible()
   const scores = await readScores(page)
   expect(scores).toEqual({ s1: scores.s1, s2: scores.s1, s3: scores.s1 - 1 })

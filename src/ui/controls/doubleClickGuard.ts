@@ -14,6 +14,11 @@ const findControl = (target: Element): Element | null =>
 const readLabel = (control: Element | null): string | undefined =>
   (control?.getAttribute('aria-label') ?? control?.textContent)?.replace(/\d/g, '')
 
+const repeatedClicks = new WeakSet<MouseEvent>()
+
+/** Whether a click is the second of a double click or double tap. A toggle needs this, so that it does not undo itself. */
+export const isRepeatedClick = (event: MouseEvent): boolean => repeatedClicks.has(event)
+
 /**
  * Lets a double click or double tap act only on the control that got the first click, and not on a control that has
  * appeared in its place. A button that has changed its label counts as another control. However, a button that has
@@ -37,6 +42,7 @@ export function guardAgainstDoubleClicks(): void {
     const control = findControl(event.target as Element)
     const label = readLabel(control)
     const earlier = accepted && repeats(event, accepted.event) ? accepted : undefined
+    if (earlier) repeatedClicks.add(event)
     if (control && earlier && (control !== earlier.control || (label !== earlier.label && !earlier.isRepeat))) {
       event.preventDefault()
       event.stopImmediatePropagation()

@@ -331,7 +331,7 @@ describe('exports', () => {
   test('feedback and Gradescope’s results give the reason for each item', async () => {
     const grades = await grade({ a: handIn('s1') })
     expect(formatFeedback(ASSIGNMENT, grades.students[0])).toContain(
-      'Score: 1 of 4\n\n1. Is N1 fresh?\nPoints: 1 of 1\nAnswer: Yes\nCorrect. The quorums overlap.\n\n2. Finger table',
+      'Score: 1 of 4\n\n1. Is [N1] fresh?\nPoints: 1 of 1\nAnswer: Yes\nCorrect. The quorums overlap.\n\n2. Finger table',
     )
     expect(JSON.parse(formatGradescopeResults(ASSIGNMENT, grades)).tests[1]).toEqual({
       name: '2. Finger table',

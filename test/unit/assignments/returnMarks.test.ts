@@ -8,12 +8,13 @@ import {
   decideCase,
   serializeDecisions,
 } from '../../../src/assignments/decisions.ts'
-import { formatFeedback } from '../../../src/assignments/feedback.ts'
+import { formatFeedback, formatGradescopeResults } from '../../../src/assignments/feedback.ts'
 import { createFeedbackZip } from '../../../src/assignments/feedbackZip.ts'
 import { markHandIns } from '../../../src/assignments/grade.ts'
 import type { HandInFile } from '../../../src/assignments/grades.ts'
 import type { ClassMarks, TeacherInput } from '../../../src/assignments/markClass.ts'
 import { formatPlatformGradebook } from '../../../src/assignments/platformGradebook.ts'
+import type { LectureStop } from '../../../src/engine/lecture/lecture.ts'
 import { getValueOrThrow, gradeClass } from '../../../src/library/gradeClass.ts'
 import { readDecisions } from '../../../src/loading/readDecisions.ts'
 import { readRoster } from '../../../src/loading/readRoster.ts'
@@ -46,7 +47,7 @@ const mark = (files: HandInFile[], input: TeacherInput = {}, assignment = HOMEWO
 const scores = ({ students }: ClassMarks) => students.map(({ id, score }) => `${id} ${score}`)
 const roster = (content: string | Uint8Array) => getValueOrThrow('roster', readRoster(content))
 const gradebook = (marks: ClassMarks, column?: string) => formatPlatformGradebook(HOMEWORK, marks, column)
-const feedbackPaths = ({ students }: ClassMarks) => Object.keys(unzipSync(createFeedbackZip(HOMEWORK, students)))
+const feedbackPaths = (marks: ClassMarks) => Object.keys(unzipSync(createFeedbackZip(HOMEWORK, marks)))
 
 function choose(marks: ClassMarks, label: string) {
   const option = marks.cases[0].options.find((one) => one.label.includes(label))
@@ -139,6 +140,75 @@ describe('decisions about answers', () => {
   })
 })
 
+describe('feedback', () => {
+  test.each([
+    ['Maybe', 1],
+    ['No', 1],
+    ['No', 2.5],
+  ])('the grader’s reason for %s stays beside the teacher’s %d points and comment', async (answer, points) => {
+    const files = [file('a', 's1', answer)]
+    const [group] = (await mark(files)).answers
+    const marks = await mark(files, { decisions: decideAnswer(NONE, group, { points, comment: 'Say why.' }) })
+    const feedback = formatFeedback(HOMEWORK, marks.students[0])
+    for (const part of [`Points: ${points} of 2.5`, 'Comment: Say why.', group.grade.reason])
+      expect(feedback).toContain(part)
+  })
+
+  test.each([
+    ['text', false, 'Do 2*3*4 tasks use *finger[0]* or finger[1]?', 'Do 2*3*4 tasks use finger[0] or finger[1]?'],
+    ['text', false, 'Is [3] in [1, 5]?', 'Is [3] in [1, 5]?'],
+    ['run', false, 'Does [N1] hold [1..5]?', 'Does N1 hold [1..5]?'],
+    ['run', true, 'Is $a *b* [c]$ worth \\$5?', 'Is $a *b* [c]$ worth $5?'],
+  ])(
+    'a headline on a %s screen (formulas: %s) reads as the student saw it: %s',
+    async (kind, formulas, claim, seen) => {
+      const [stop] = HOMEWORK.sections[0].stops
+      const changed = { ...stop, kind, beats: [{ ...stop.beats[0], claim }] } as LectureStop
+      const assignment = { ...createAssignment(changed), formulas }
+      const grades = toClassGrades(assignment, await mark([file('a', 's1')], {}, assignment))
+      expect(formatFeedback(assignment, grades.students[0])).toContain(`\n1. ${seen}\n`)
+      expect(JSON.parse(formatGradescopeResults(assignment, grades)).tests[0].name).toBe(`1. ${seen}`)
+    },
+  )
+
+  const cutOff = (whole: HandInFile) => ({ ...whole, content: whole.content.slice(0, -5) })
+  const report = (user: number) => ({ ...moodle(user, '', '', 'report.pdf'), content: '%PDF-1.7' })
+
+  test('a student whose only file cannot be read is not missing, and gets feedback but no mark', async () => {
+    const files = [moodle(1, 's1'), report(1), report(2), cutOff(file('mail/a.json', 's3'))]
+    const marks = await mark(files, { roster: roster(english()) })
+    const problem = 'File cannot be read'
+    expect(toClassGrades(HOMEWORK, marks)).toMatchObject({
+      missing: [],
+      ungraded: [
+        { id: 's2', problem },
+        { id: 's3', problem },
+      ],
+    })
+    expect(gradebook(marks).text).toBe(english('2.5'))
+    const zip = unzipSync(createFeedbackZip(HOMEWORK, marks))
+    expect([2, 3].map((n) => strFromU8(zip[`Student ${n}_510${n}_assignsubmission_file/feedback.txt`]))).toEqual([
+      expect.stringMatching(/File cannot be read.*\nreport\.pdf: /s),
+      expect.stringMatching(/File cannot be read.*\na\.json: This file is cut off/s),
+    ])
+  })
+
+  test('without a class list, only a file that names its student gets feedback', async () => {
+    const other = { name: 'b.json', content: formatHandIn('s3', {}, { assignment: 'other' }) }
+    const files = [file('a', 's1'), cutOff(file('c', 's1')), other, { name: 'notes_1_2027_a.pdf', content: '%PDF' }]
+    const marks = await mark([...files, report(2)])
+    expect(marks.ungraded.map(({ problem }) => problem)).toEqual([
+      'Hand-in for another assignment',
+      'File cannot be read',
+    ])
+    expect(feedbackPaths(marks)).toEqual([
+      'feedback-s1.txt',
+      'feedback-s3.txt',
+      'Student 2_5102_assignsubmission_file/feedback.txt',
+    ])
+  })
+})
+
 describe('identity', () => {
   test('one submitter with two IDs is one case, whose decision lapses when another file arrives', async () => {
     const files = [moodle(1, 's1', 'Yes', 'a.json'), moodle(1, 's2', 'No', 'b.json')]
@@ -188,6 +258,7 @@ describe('files for the platform', () => {
       platform: 'Moodle',
       text: english('2.5'),
       warnings: [expect.stringContaining('s2')],
+      instructions: [expect.stringContaining('“Allow updating records'), expect.stringContaining('overwrites')],
     })
     expect(feedbackPaths(marks)[0]).toBe('Student 1_5101_assignsubmission_file/feedback.txt')
   })
@@ -209,10 +280,62 @@ describe('files for the platform', () => {
   test('Canvas’s export gets the marks in the assignment’s column, or else in a new one', async () => {
     const marks = await mark([file('one_LATE_3101_90001_a.json', '0041207')], { roster: roster(canvas()) })
     expect(marks).toMatchObject({ students: [{ late: true }], missing: [{ id: 's2' }] })
-    expect(gradebook(marks)).toMatchObject({ text: canvas('2.5'), warnings: [] })
+    const header = 'Student,ID,SIS User ID,SIS Login ID,Section'
+    const row = '"One, Student",3101,0041207,one,A,2.5\r\n'
+    // Any other column, row or maximum would undo the changes that Canvas has had since the export.
+    expect(gradebook(marks)).toMatchObject({ text: `${header},Homework (77)\r\n${row}`, warnings: [] })
     expect(feedbackPaths(marks)).toEqual(['one_LATE_3101_90001_feedback.txt'])
-    const added = ['Sheet', '', '2.5', '2.5', '', '']
-    expect(gradebook(marks, 'Sheet').text).toBe(canvas().replaceAll('\n', () => `,${added.shift()}\n`))
+    expect(gradebook(marks, 'Sheet').text).toBe(`${header},Sheet\r\nPoints Possible,,,,,2.5\r\n${row}`)
+  })
+
+  test.each([
+    ['EX', 'EX', 'is excused'],
+    ['1.00', '2.5', 'replaces the mark 1.00'],
+  ])('the old mark %s in Canvas becomes %s, with a warning', async (old, written, warning) => {
+    const marks = await mark([file('a', '0041207')], { roster: roster(canvas(old)) })
+    expect(gradebook(marks).text.trimEnd().split(',').at(-1)).toBe(written)
+    expect(gradebook(marks).warnings).toEqual([expect.stringContaining(warning)])
+  })
+
+  test('a new column in Canvas has a header that Canvas accepts, and names no existing assignment', async () => {
+    const list = 'LastName;FirstName;ID;SIS User ID;Section;Homework (1);Homework (2)\nOne;Ada;3101;s1;A;1,00;\n'
+    const marks = await mark([file('a', 's1')], { roster: roster(list) })
+    expect(gradebook(marks).text.split('\r\n')).toEqual([
+      'Student,ID,SIS User ID,SIS Login ID,Section,Homework (new)',
+      'Points Possible,,,,,2.5',
+      '"One, Ada",3101,s1,,A,2.5',
+      '',
+    ])
+    expect(gradebook(marks, 'Exam (2027)').text).toContain(',Exam 2027\r\n')
+  })
+
+  test.each(['Status', 'Tila'])('with anonymous marking, the column %s holds no names', (title) => {
+    const list = `Identifier,${title},Grade,Maximum Grade,Last modified (grade)\nParticipant 5103,No submission,,9,-`
+    expect(roster(list).students).toMatchObject([{ name: 'Participant 5103', aliases: [] }])
+  })
+
+  test('a status that is not understood is reported as written', async () => {
+    const status = 'Ingestuurd om te beoordelen - 2 uren te laat'
+    const list = roster(english().replace('Submitted for grading - 2 hours late', status))
+    const { students } = toClassGrades(HOMEWORK, await mark([moodle(1, 's1'), moodle(2, 's2')], { roster: list }))
+    expect(students.map((one) => one.status)).toEqual([undefined, status])
+  })
+
+  test('a grade that Moodle has locked gets a warning', async () => {
+    const list =
+      'Identifier,Status,Grade,Maximum Grade,Grade can be changed,Last modified (grade)\nNo. 5101,,,2.50,No,-'
+    expect(gradebook(await mark([moodle(1, 's1')], { roster: roster(list) })).warnings).toEqual([
+      expect.stringContaining('cannot be changed'),
+    ])
+  })
+
+  test.each([
+    ['mail.json', 'Van One_5101_assignsubmission_file'],
+    ['Van_One_5101_assignsubmission_file/a.json', 'Van One_5101_assignsubmission_file'],
+    ['Van One_5101_assignsubmission_file_/a.json', 'Van One_5101_assignsubmission_file_'],
+  ])('Moodle finds the participant in the feedback folder for %s', async (name, folder) => {
+    const marks = await mark([file(name, 's1')], { roster: roster(english().replace('Student 1', 'Van_One')) })
+    expect(feedbackPaths(marks)).toEqual([`${folder}/feedback.txt`])
   })
 
   test('Canvas’s row of maximums is found in any language', () => {
@@ -224,7 +347,6 @@ describe('files for the platform', () => {
     const marks = await mark([file('one_3101_90001_a.json', '=A1'), file('mail.json', '3102')])
     expect(gradebook(marks).text.split('\r\n')).toEqual([
       'Student,ID,SIS User ID,SIS Login ID,Section,Homework',
-      'Points Possible,,,,,2.5',
       "one,3101,'=A1,,,2.5",
       '3102,,3102,,,2.5',
       '',
@@ -235,7 +357,7 @@ describe('files for the platform', () => {
     const marks = await mark([file('a', '0041207'), file('b', '../x'), file('c', 'x')])
     expect(gradebook(marks).text).toBe('\uFEFFStudent ID,Score\r\n../x,2.5\r\n0041207,2.5\r\nx,2.5\r\n')
     expect(feedbackPaths(marks)).toEqual(['feedback-x.txt', 'feedback-0041207.txt', 'feedback-x (2).txt'])
-    expect(strFromU8(unzipSync(createFeedbackZip(HOMEWORK, marks.students))['feedback-x.txt'])).toContain('../x')
+    expect(strFromU8(unzipSync(createFeedbackZip(HOMEWORK, marks))['feedback-x.txt'])).toContain('../x')
   })
 
   test.each([

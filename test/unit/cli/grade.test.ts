@@ -61,9 +61,8 @@ const emptyHandIn = (student: string) =>
   JSON.stringify({ schema: 'clusterscope-handin/1', assignment: 'assignment-chord', student, answers: {} })
 
 test('the decisions reach the class list and the feedback', () => {
-  const list = (mark: string) => `Student,ID,Section,Sheet (7)\nAda,3101,A,${mark}\nBo,3102,A,\n`
   const adjustments = [{ student: 'Canvas 3101', points: 1.5, reason: 'Bonus' }]
-  write('list.csv', list(''))
+  write('list.csv', 'Student,ID,Section,Sheet (7)\nAda,3101,A,\nBo,3102,A,\n')
   write('ada_3101_90001_a.json', emptyHandIn('s1'))
   write(
     'd.json',
@@ -77,9 +76,23 @@ test('the decisions reach the class list and the feedback', () => {
   )
   const options = '--decisions d.json --roster list.csv --column Sheet --gradebook out.csv --feedback f.zip'
   const { status, stderr } = grade('assignment-chord', 'ada_3101_90001_a.json', ...options.split(' '))
-  expect({ status, stderr }).toEqual({ status: 0, stderr: 'Warning: Bo has no hand-in.\n' })
-  expect(read('out.csv')).toBe(list('1.5'))
+  expect(status).toBe(0)
+  expect(stderr).toMatch(/^Warning: Bo has no hand-in\.\nNote: Canvas gives each feedback the name .*\n$/)
+  expect(read('out.csv')).toBe('Student,ID,SIS User ID,SIS Login ID,Section,Sheet (7)\r\nAda,3101,,,A,1.5\r\n')
   expect(read('f.zip')).toMatch(/ada_3101_90001_feedback\.txt.*Bonus/s)
+})
+
+test('with Moodle’s worksheet, the command names the box to tick, an unknown status and an unreadable file', () => {
+  const rows = ['Identifier,Status,Grade,Maximum Grade,Last modified (grade)', 'Deelnemer 1,2 uren te laat,,9,-']
+  write('moodle.csv', [...rows, 'Deelnemer 2,Submitted,,9,-'].join('\n'))
+  const files = ['Deelnemer_1_assignsubmission_file_a.json', 'Deelnemer_2_assignsubmission_file_a.pdf']
+  write(files[0], emptyHandIn('s1'))
+  write(files[1], '%PDF-1.7')
+  const { stdout, stderr } = grade('assignment-chord', ...files, '--roster', 'moodle.csv', '--gradebook', 'out.csv')
+  expect(stderr).toMatch(/^Note: .*“Allow updating records that have been modified more recently in Moodle/m)
+  expect(stderr).toContain('Warning: The class list has the status “2 uren te laat” for s1.\n')
+  expect(stderr).toContain(`Warning: Deelnemer 2 has no score. File cannot be read: ${files[1]}\n`)
+  expect(JSON.parse(stdout)).toMatchObject({ missing: [], ungraded: [{ name: 'Deelnemer 2', files: [files[1]] }] })
 })
 
 test('Gradescope gets its file even if the assignment is unusable', () => {

@@ -1,4 +1,3 @@
-import { type FormEvent, useState } from 'react'
 import { adjustTotal } from '../../../assignments/decisions.ts'
 import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
@@ -7,28 +6,30 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import styles from './Decisions.module.css'
 import { changeDecisions } from './gradingStore.ts'
 import { parsePoints } from './parsePoints.ts'
+import { useTypedInput } from './typedInput.ts'
 
 /** Adds points to a student's total or subtracts them, for example for a late hand-in. */
 export function AdjustmentFields({ student }: { student: MarkedStudent }) {
   const { adjustment } = student
-  const [typed, setTyped] = useState<{ points: string; reason: string }>()
-  const [error, setError] = useState('')
-  const shown = typed ?? { points: String(adjustment?.points ?? ''), reason: adjustment?.reason ?? '' }
-  const apply = (changed: MarkedStudent['adjustment']) => {
+  const applied = { points: String(adjustment?.points ?? ''), reason: adjustment?.reason ?? '' }
+  const apply = (changed: MarkedStudent['adjustment']) =>
     changeDecisions((decisions) => adjustTotal(decisions, student, changed))
-    setTyped(undefined)
-    setError('')
+  const applyTyped = (fields: typeof applied) => {
+    const [points, reason] = [fields.points.trim() === '' ? 0 : parsePoints(fields.points), fields.reason.trim()]
+    // Without points, a new reason would be lost.
+    if (points === undefined || (points === 0 && reason !== '' && reason !== applied.reason))
+      return 'Enter the points to add, such as 2 or −1.5.'
+    if (points !== 0 && reason === '') return 'Enter a reason. The student reads it in the feedback.'
+    if (reason.length > MAX_COMMENT_LENGTH) return `Use at most ${formatWithSeparators(MAX_COMMENT_LENGTH)} characters.`
+    apply(points === 0 ? undefined : { points, reason })
+    return undefined
   }
-  const submit = (event: FormEvent) => {
-    event.preventDefault()
-    const [points, reason] = [parsePoints(shown.points), shown.reason.trim()]
-    if (points === 0 || (adjustment && shown.points.trim() === '')) apply(undefined)
-    else if (points === undefined) setError('Enter the points to add, such as 2 or −1.5.')
-    else if (reason === '') setError('Enter a reason. The student reads it in the feedback.')
-    else if (reason.length > MAX_COMMENT_LENGTH)
-      setError(`Use at most ${formatWithSeparators(MAX_COMMENT_LENGTH)} characters.`)
-    else apply({ points, reason })
-  }
+  const { typed, error, type, commit, discard } = useTypedInput(
+    `adjustment ${student.key}`,
+    `the adjustment for ${student.id}`,
+    applyTyped,
+  )
+  const shown = typed ?? applied
   const renderField = (name: keyof typeof shown, label: string, placeholder: string) => (
     <label>
       {label}
@@ -37,19 +38,32 @@ export function AdjustmentFields({ student }: { student: MarkedStudent }) {
         autoComplete="off"
         placeholder={placeholder}
         value={shown[name]}
-        onChange={({ target }) => setTyped({ ...shown, [name]: target.value })}
+        onChange={({ target }) => type({ ...shown, [name]: target.value })}
       />
     </label>
   )
   return (
-    <form className={styles.adjustment} onSubmit={submit}>
+    <form
+      className={styles.adjustment}
+      onSubmit={(event) => {
+        event.preventDefault()
+        commit()
+      }}
+      onBlur={({ currentTarget, relatedTarget }) => !currentTarget.contains(relatedTarget) && commit()}
+    >
       {renderField('points', 'Adjust by', 'e.g. −1')}
       {renderField('reason', 'Reason', 'e.g. One day late')}
       <Button type="submit" weight={typed ? 'solid' : 'plain'}>
         Adjust the total
       </Button>
       {adjustment && (
-        <Button weight="quiet" onClick={() => apply(undefined)}>
+        <Button
+          weight="quiet"
+          onClick={() => {
+            discard()
+            apply(undefined)
+          }}
+        >
           Remove the adjustment
         </Button>
       )}

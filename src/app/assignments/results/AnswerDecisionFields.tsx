@@ -2,14 +2,17 @@ import { type ReactNode, useState } from 'react'
 import type { AnswerGroup } from '../../../assignments/answerGroups.ts'
 import { roundScore } from '../../../assignments/markStudent.ts'
 import { createArray } from '../../../engine/text/collections.ts'
+import { quoteUserInput } from '../../../engine/text/parsedInput.ts'
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
 import { MAX_COMMENT_LENGTH } from '../../../loading/readDecisions.ts'
+import { isRepeatedClick } from '../../../ui/controls/doubleClickGuard.ts'
 import { CommittedInput } from './CommittedInput.tsx'
 import styles from './Decisions.module.css'
 import { editAnswerDecision } from './editDecisions.ts'
 import page from './GradingPage.module.css'
 import { changeDecisions } from './gradingStore.ts'
 import { parsePoints } from './parsePoints.ts'
+import { useTypedInput } from './typedInput.ts'
 
 const MAX_POINTS_WITH_ALL_BUTTONS = 4
 
@@ -30,12 +33,13 @@ interface AnswerDecisionFieldsProps {
 export function AnswerDecisionFields({ group, label, children }: AnswerDecisionFieldsProps) {
   const { grade, max } = group
   const [isCommenting, setIsCommenting] = useState(false)
-  const hasCommentField = isCommenting || grade.comment !== undefined
   const points = grade.automatic && grade.score
   const offered = listOfferedPoints(max)
   const edit = (change: Parameters<typeof editAnswerDecision>[2]) =>
     changeDecisions((decisions) => editAnswerDecision(decisions, group, change))
+  const otherPoints = points === undefined || offered.includes(points) ? '' : String(points)
   const commitPoints = (text: string) => {
+    if (text === otherPoints) return undefined
     const typed = parsePoints(text)
     if (text.trim() !== '' && (typed === undefined || typed < 0 || typed > max))
       return `Enter a number from 0 to ${max}, with at most two decimals.`
@@ -47,6 +51,10 @@ export function AnswerDecisionFields({ group, label, children }: AnswerDecisionF
     edit({ comment: text.trim() })
     return undefined
   }
+  const [field, answer] = [`${group.itemId} ${group.key}`, quoteUserInput(group.text)]
+  const pointsInput = useTypedInput(`points ${field}`, `the points for the answer ${answer}`, commitPoints)
+  const commentInput = useTypedInput(`comment ${field}`, `the comment on the answer ${answer}`, commitComment)
+  const hasCommentField = isCommenting || (commentInput.typed ?? grade.comment) !== undefined
   return (
     <div className={styles.decision} role="group" aria-label={label}>
       <div className={styles.subject}>
@@ -65,7 +73,10 @@ export function AnswerDecisionFields({ group, label, children }: AnswerDecisionF
             aria-pressed={value === points}
             aria-label={`${value} of ${max} points`}
             title={value === points ? 'Undo this decision' : undefined}
-            onClick={() => edit({ points: value === points ? undefined : value })}
+            onClick={({ nativeEvent }) => {
+              pointsInput.discard()
+              edit({ points: value === points && !isRepeatedClick(nativeEvent) ? undefined : value })
+            }}
           >
             {value}
           </button>
@@ -74,8 +85,8 @@ export function AnswerDecisionFields({ group, label, children }: AnswerDecisionF
           inputMode="decimal"
           aria-label="Other points"
           placeholder="Other"
-          value={points === undefined || offered.includes(points) ? '' : String(points)}
-          onCommit={commitPoints}
+          value={otherPoints}
+          input={pointsInput}
         />
       </div>
       {hasCommentField && (
@@ -86,7 +97,7 @@ export function AnswerDecisionFields({ group, label, children }: AnswerDecisionF
           autoFocus={isCommenting}
           value={grade.comment ?? ''}
           onFocus={() => setIsCommenting(true)}
-          onCommit={commitComment}
+          input={commentInput}
         />
       )}
     </div>

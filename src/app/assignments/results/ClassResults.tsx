@@ -12,8 +12,9 @@ import { AnswerGroups } from './AnswerGroups.tsx'
 import { ClassListTable } from './ClassListTable.tsx'
 import { countOpenCases, describeClassStatus } from './classStatus.ts'
 import { applyStudentFilter, describeClass, type StudentFilter, summarizeClass } from './classSummary.ts'
+import { DecisionsReminder } from './DecisionsReminder.tsx'
 import { DownloadMenu } from './DownloadMenu.tsx'
-import { HandInNotes, MissingStudents, RejectedFiles, ReplacedFiles } from './FileProblems.tsx'
+import { HandInNotes, MissingStudents, RejectedFiles, ReplacedFiles, UngradedStudents } from './FileProblems.tsx'
 import styles from './GradingPage.module.css'
 import { listUngradedHandIns, useGrading } from './gradingStore.ts'
 import { ItemTable } from './ItemTable.tsx'
@@ -81,6 +82,7 @@ export function ClassResults({ assignment, selection, grades }: ClassResultsProp
           value={tab}
           onChange={setChosenTab}
         />
+        <DecisionsReminder assignment={assignment} />
       </div>
       {tab === 'decide' && (
         <div className={styles.cases}>
@@ -95,6 +97,7 @@ export function ClassResults({ assignment, selection, grades }: ClassResultsProp
         <div className={styles.columns}>
           <div className={styles.aside}>
             <MissingStudents missing={missing} />
+            <UngradedStudents ungraded={marks.ungraded} />
             {fileProblems}
           </div>
           <StudentTable

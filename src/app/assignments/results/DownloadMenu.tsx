@@ -1,18 +1,13 @@
 import { ChevronDown } from 'lucide-react'
-import { useMemo, useRef, useState } from 'react'
+import { useRef, useState } from 'react'
 import { createDecisions } from '../../../assignments/decisions.ts'
 import type { ClassMarks } from '../../../assignments/markClass.ts'
-import { formatPlatformGradebook } from '../../../assignments/platformGradebook.ts'
+import { findPlatform } from '../../../assignments/platformGradebook.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import menu from '../../../ui/menus/MoreActionsMenu.module.css'
 import { Popup } from '../../../ui/menus/Popup.tsx'
-import {
-  downloadDecisions,
-  downloadFeedbackOfClass,
-  downloadPlatformGradebook,
-  downloadScoresByItem,
-} from './downloads.ts'
+import { downloadDecisions, downloadFeedbackOfClass, downloadScoresByItem } from './downloads.ts'
 import { GradebookDialog } from './GradebookDialog.tsx'
 import { useGrading } from './gradingStore.ts'
 
@@ -28,9 +23,7 @@ export function DownloadMenu({ assignment, marks, isComplete }: DownloadMenuProp
   const [isOpen, setIsOpen] = useState(false)
   const [isCheckingGradebook, setIsCheckingGradebook] = useState(false)
   const trigger = useRef<HTMLButtonElement>(null)
-  const gradebook = useMemo(() => formatPlatformGradebook(assignment, marks), [assignment, marks])
-  const { platform, warnings } = gradebook
-  const needsDialog = warnings.length > 0 || marks.roster?.platform === 'Canvas'
+  const platform = findPlatform(marks)
   const table = marks.roster ? 'Class list with marks' : platform ? `Table for ${platform}` : 'IDs and scores'
   const renderEntry = (label: string, download: () => void, isEnabled = isComplete) => (
     <Button
@@ -60,9 +53,7 @@ export function DownloadMenu({ assignment, marks, isComplete }: DownloadMenuProp
         className={menu.menu}
         aria-label="Downloads"
       >
-        {renderEntry(`${table} (CSV)${needsDialog ? '…' : ''}`, () =>
-          needsDialog ? setIsCheckingGradebook(true) : downloadPlatformGradebook(assignment, gradebook),
-        )}
+        {renderEntry(`${table} (CSV)…`, () => setIsCheckingGradebook(true))}
         {renderEntry('Feedback for each student (zip)', () => downloadFeedbackOfClass(assignment, marks))}
         {renderEntry('Scores by item (CSV)', () => downloadScoresByItem(assignment, marks))}
         {renderEntry(

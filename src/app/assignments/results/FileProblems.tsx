@@ -1,10 +1,12 @@
 import type { RejectedFile, ReplacedFile } from '../../../assignments/grades.ts'
 import type { MarkedStudent } from '../../../assignments/markStudent.ts'
+import type { UngradedStudent } from '../../../assignments/ungradedStudents.ts'
 import { appendToGroup } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import type { RosterStudent } from '../../../loading/readRoster.ts'
 import styles from './GradingPage.module.css'
 import { LongList } from './LongList.tsx'
+import { StatusLabels } from './StudentStatus.tsx'
 
 export function RejectedFiles({ rejected }: { rejected: readonly RejectedFile[] }) {
   const filesByReason = new Map<string, string[]>()
@@ -62,6 +64,25 @@ export function MissingStudents({ missing }: { missing: readonly RosterStudent[]
           render={({ name, id }) => (
             <>
               <bdi>{name}</bdi> <bdi className={styles.code}>{id}</bdi>
+            </>
+          )}
+        />
+      </section>
+    )
+  )
+}
+
+export function UngradedStudents({ ungraded }: { ungraded: readonly UngradedStudent[] }) {
+  return (
+    ungraded.length > 0 && (
+      <section className={styles.problems} aria-label="Students without a usable file">
+        <h2>{formatCountWithSeparators(ungraded.length, 'student has', 'students have')} no usable file</h2>
+        <LongList
+          entries={ungraded}
+          render={({ name, id, problem }) => (
+            <>
+              <bdi>{name}</bdi> <bdi className={styles.code}>{id}</bdi>{' '}
+              <StatusLabels labels={[{ text: problem, needsTeacher: true }]} />
             </>
           )}
         />

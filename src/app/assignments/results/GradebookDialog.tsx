@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { findRosterColumns } from '../../../assignments/fillInRoster.ts'
+import { findCanvasColumns } from '../../../assignments/canvasGradebook.ts'
 import type { ClassMarks } from '../../../assignments/markClass.ts'
 import { formatPlatformGradebook } from '../../../assignments/platformGradebook.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
@@ -20,7 +20,7 @@ interface GradebookDialogProps {
 /** Shows what the teacher must know before the import, and asks for the column of Canvas's gradebook. */
 export function GradebookDialog({ assignment, marks, title, onClose }: GradebookDialogProps) {
   const roster = marks.roster?.platform === 'Canvas' ? marks.roster : undefined
-  const [match, otherMatch] = roster ? findRosterColumns(roster, assignment.title) : []
+  const [match, otherMatch] = roster ? findCanvasColumns(roster, assignment.title) : []
   const defaultColumn = otherMatch ? undefined : match?.title
   const [column, setColumn] = useState(defaultColumn ?? '')
   const gradebook = formatPlatformGradebook(assignment, marks, column || undefined)
@@ -36,6 +36,9 @@ export function GradebookDialog({ assignment, marks, title, onClose }: Gradebook
     <ModalDialog title={title} className={styles.dialog} onClose={onClose}>
       <div className={styles.itemDetails}>
         {roster && <LabeledSelect label="Column for the marks" options={columns} value={column} onChange={setColumn} />}
+        {gradebook.instructions.map((instruction) => (
+          <p key={instruction}>{instruction}</p>
+        ))}
         <div className={styles.problems} aria-live="polite">
           <LongList entries={gradebook.warnings} render={(warning) => warning} />
         </div>

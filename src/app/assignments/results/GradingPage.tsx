@@ -85,7 +85,9 @@ export function GradingPage({ rest }: { rest: string }) {
             <FileButton label="Choose files" weight="solid" />
           </div>
         )}
-        {(hasFiles || classList || decisions || storage === 'locked' || storage === 'damaged') && <StorageFooter />}
+        {(hasFiles || classList || decisions || storage === 'locked' || storage === 'damaged') && (
+          <StorageFooter title={assignment?.title} />
+        )}
       </div>
       {isDragging && (
         <div className={overlay.target}>

@@ -3,6 +3,7 @@ import type { IdentityCase } from '../../../assignments/identityCases.ts'
 import type { ClassMarks } from '../../../assignments/markClass.ts'
 import type { MarkedStudent } from '../../../assignments/markStudent.ts'
 import type { CaseDecision } from '../../../loading/readDecisions.ts'
+import { isRepeatedClick } from '../../../ui/controls/doubleClickGuard.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import styles from './Decisions.module.css'
 import page from './GradingPage.module.css'
@@ -61,7 +62,12 @@ function CaseFields({
       ))}
       <div className={styles.points}>
         {options.map(({ label, counted, isChosen }, i) => (
-          <button key={i} type="button" aria-pressed={isChosen} onClick={() => decide(isChosen ? undefined : counted)}>
+          <button
+            key={i}
+            type="button"
+            aria-pressed={isChosen}
+            onClick={({ nativeEvent }) => decide(isChosen && !isRepeatedClick(nativeEvent) ? undefined : counted)}
+          >
             {label}
           </button>
         ))}

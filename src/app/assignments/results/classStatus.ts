@@ -28,11 +28,12 @@ export const countUndecidedAnswers = ({ items }: MarkedStudent): number =>
 const formatSignedPoints = (points: number): string => (points < 0 ? `−${-points}` : `+${points}`)
 
 export function listStatusLabels(student: MarkedStudent): StatusLabel[] {
-  const { late, adjustment, typedId } = student
+  const { late, status, adjustment, typedId } = student
   const count = countUndecidedAnswers(student)
   return [
     ...(count > 0 ? [{ text: `${formatCountWithSeparators(count, 'answer')} to mark`, needsTeacher: true }] : []),
     ...(late ? [{ text: 'Late' }] : []),
+    ...(status ? [{ text: status }] : []),
     ...(adjustment ? [{ text: `Adjusted by ${formatSignedPoints(adjustment.points)}` }] : []),
     ...(typedId === undefined ? [] : [{ text: `Typed the ID ${typedId}` }]),
   ]
@@ -41,7 +42,15 @@ export function listStatusLabels(student: MarkedStudent): StatusLabel[] {
 /** Lists everybody who has handed in or is in the class list, in the order of that list. */
 export function listClassRows(marks: ClassMarks): ClassListRow[] {
   const rows = new Map<string, ClassListRow>()
-  for (const { key, name, id } of marks.missing) rows.set(key, { key, name, id, labels: [{ text: 'No hand-in' }] })
+  for (const { key, name, id, unknownStatus } of marks.missing)
+    rows.set(key, {
+      key,
+      name,
+      id,
+      labels: [{ text: 'No hand-in' }, ...(unknownStatus ? [{ text: unknownStatus }] : [])],
+    })
+  for (const { key, name, id, problem } of marks.ungraded)
+    rows.set(key, { key, name, id, labels: [{ text: problem, needsTeacher: true }] })
   for (const { kind, handIns } of listOpenCases(marks))
     for (const {
       keys: [key],

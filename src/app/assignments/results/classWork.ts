@@ -50,7 +50,7 @@ const filesSchema = v.object({
   files: v.array(
     v.union([
       v.object({ ...origin, handIn: handInSchema, notes: v.array(v.string()) }),
-      v.object({ ...origin, reason: v.string() }),
+      v.object({ ...origin, reason: v.string(), typedId: v.optional(v.string()) }),
     ]),
   ),
 })

@@ -1,6 +1,6 @@
 import { serializeDecisions } from '../../../assignments/decisions.ts'
 import { formatFeedback } from '../../../assignments/feedback.ts'
-import { createFeedbackZip } from '../../../assignments/feedbackZip.ts'
+import { createFeedbackZip, listFeedbackInstructions } from '../../../assignments/feedbackZip.ts'
 import { formatGradebookCsv } from '../../../assignments/gradebookCsv.ts'
 import type { StudentGrade } from '../../../assignments/grades.ts'
 import type { ClassMarks } from '../../../assignments/markClass.ts'
@@ -12,6 +12,7 @@ import { downloadFile } from '../../../ui/dom/download.ts'
 import { announceDraftChange } from '../../lecture/editor/draftList.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
 import { readCurrentAssignment } from '../teacher/currentAssignments.tsx'
+import { recordDecisionsFile } from './decisionsFile.ts'
 
 /** The ID is untrusted, so only its letters and digits remain. The prefix avoids names that Windows reserves. */
 const formatFeedbackFileName = ({ id }: StudentGrade) => formatFileName(`feedback ${id}`, 'txt')
@@ -41,11 +42,14 @@ export function downloadFeedback(assignment: LectureDocument, student: StudentGr
   downloadIfCurrent(assignment, formatFeedbackFileName(student), 'text/plain', formatFeedback(assignment, student))
 }
 
-export function downloadFeedbackOfClass(assignment: LectureDocument, { students }: ClassMarks): void {
+export function downloadFeedbackOfClass(assignment: LectureDocument, marks: ClassMarks): void {
   const name = formatFileName(`feedback ${assignment.title}`, 'zip')
-  downloadIfCurrent(assignment, name, 'application/zip', createFeedbackZip(assignment, students))
+  downloadIfCurrent(assignment, name, 'application/zip', createFeedbackZip(assignment, marks))
+  const instructions = listFeedbackInstructions(marks)
+  if (instructions.length > 0) showInfoNotice('Before you upload the feedback', instructions)
 }
 
-export function downloadDecisions({ title }: LectureDocument, decisions: Decisions): void {
+export function downloadDecisions({ title }: Pick<LectureDocument, 'title'>, decisions: Decisions): void {
   downloadFile(formatFileName(`decisions ${title}`, 'json'), 'application/json', serializeDecisions(decisions))
+  recordDecisionsFile(decisions)
 }

@@ -24,9 +24,13 @@ export function editAnswerDecision(
   })
 }
 
-const listEntries = ({ answers, adjustments, cases }: Decisions) => [...answers, ...adjustments, ...cases]
+export const listDecisions = ({ answers, adjustments, cases }: Decisions): object[] => [
+  ...answers,
+  ...adjustments,
+  ...cases,
+]
 
-export const countDecisions = (decisions: Decisions): number => listEntries(decisions).length
+export const countDecisions = (decisions: Decisions): number => listDecisions(decisions).length
 
 /** Adds the decisions of a file. Where both decide the same thing, the file counts. */
 export function mergeDecisions(own: Decisions, added: Decisions): Decisions {
@@ -44,8 +48,8 @@ export function mergeDecisions(own: Decisions, added: Decisions): Decisions {
 
 /** Counts the decisions of `own` that `mergeDecisions` replaces with different ones. */
 export function countReplacedDecisions(own: Decisions, added: Decisions): number {
-  const kept = new Set(listEntries(mergeDecisions(own, added)).map((entry) => toCanonicalJson(entry)))
-  return listEntries(own).filter((entry) => !kept.has(toCanonicalJson(entry))).length
+  const kept = new Set(listDecisions(mergeDecisions(own, added)).map((entry) => toCanonicalJson(entry)))
+  return listDecisions(own).filter((entry) => !kept.has(toCanonicalJson(entry))).length
 }
 
 /** Applies the step from `before` to `after` to decisions that a second tab may have extended since. */

@@ -8,6 +8,7 @@ import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../../../store/notic
 import { Button } from '../../../ui/controls/Button.tsx'
 import { askInDialog } from '../../../ui/dialog/askInDialog.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
+import { recordDecisionsFile } from './decisionsFile.ts'
 import { countDecisions, countReplacedDecisions, mergeDecisions } from './editDecisions.ts'
 import styles from './GradingPage.module.css'
 import { changeClassWork, changeDecisions, selectAssignment, useGrading } from './gradingStore.ts'
@@ -63,7 +64,9 @@ async function addDecisions(file: HandInFile): Promise<void> {
   const read = readDecisions(file.content, files.length > 0 ? assignmentId : undefined)
   if (!read.ok) return refuse(file, read.error)
   if (read.value.assignment !== assignmentId) await selectAssignment(read.value.assignment)
-  if (await confirmDecisions(file.name, read.value)) changeDecisions((own) => mergeDecisions(own, read.value))
+  if (!(await confirmDecisions(file.name, read.value))) return
+  changeDecisions((own) => mergeDecisions(own, read.value))
+  recordDecisionsFile(read.value)
 }
 
 /** The teacher always confirms, because a student could hand in a file of decisions. */

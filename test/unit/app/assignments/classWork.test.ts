@@ -55,6 +55,17 @@ test('the class list shows who is late, who is missing, and who typed another ID
   })
 })
 
+test('the class list shows a stored file that cannot be read, and a status that is not understood', async () => {
+  const { files } = CLASS_WORK_FORMATS
+  const content = '{"schema": "clusterscope-handin/1", "assignment": "homework", "student": "s2", "answ'
+  const cutOff = files.parse(files.serialize(await receiveFile({ name: 'b.json', content }, 0, async () => {})))
+  const list = readRoster(
+    'ID,Naam,ID-nummer,Status,Cijfer,Maximum,Gewijzigd (cijfer)\nNr 1,Ada,s1,2 uren te laat,,9,-\nNr 2,Ben,s2,,,9,-',
+  ) as { value: Roster }
+  const marks = mark([...(await receive('a.json', 's1')), ...cutOff], { roster: list.value })
+  expect(listClassRows(marks).map(({ labels }) => labels[0].text)).toEqual(['2 uren te laat', 'File cannot be read'])
+})
+
 test('neither of two hand-ins with one ID counts until one is chosen, and a third cancels the choice', async () => {
   const files = (await Promise.all([receive('x', 's1'), receive('y', 'S1', 'y'), receive('z', 's2')])).flat()
   const { students, cases } = mark(files)
