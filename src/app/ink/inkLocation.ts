@@ -1,8 +1,4 @@
-import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
-import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
-import { toCanonicalJson } from '../../engine/text/canonical.ts'
-import { fnv1aHash } from '../../engine/text/fnv1aHash.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
@@ -10,28 +6,9 @@ import { getRunOfMainSession, mainSession } from '../../store/session/session.ts
 import { mainView } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
-import {
-  findLectureStopOfScreen,
-  isInLecture,
-  isRunFollowingLectureKeySteps,
-  useLecture,
-} from '../lecture/lectureStore.ts'
+import { isInLecture, isRunFollowingLectureKeySteps, useLecture } from '../lecture/lectureStore.ts'
 import type { InkLocation } from './inkStorage.ts'
-
-const hashValue = (value: unknown): string => fnv1aHash(toCanonicalJson(value)).toString(36)
-
-/** Only questions and tasks have IDs, so any other key step is known by its moment and headline. */
-const nameKeyStep = ({ id, at, claim }: LectureKeyStep): string => id ?? hashValue([at ?? '', claim])
-
-/** Names a screen so that it keeps its name when other screens are added, removed or moved. */
-export function nameLectureScreen(lecture: LectureDocument, screen: LectureScreen): string {
-  const stop = findLectureStopOfScreen(lecture, screen)
-  if (stop === undefined) return lecture.sections[screen.section]?.id ?? ''
-  if (stop.kind === 'pdf') return stop.id
-  const names = stop.beats.slice(0, (screen.keyStep ?? 0) + 1).map(nameKeyStep)
-  const occurrence = names.filter((name) => name === names.at(-1)).length
-  return [stop.id, names.at(-1), occurrence, ...(screen.part ? [screen.part] : [])].join('/')
-}
+import { hashValue, nameLectureDocument, nameLectureScreen } from './screenNames.ts'
 
 // A cache, because the location is computed at every change of the player.
 const scenarioHashes = new WeakMap<Scenario, string>()
@@ -57,7 +34,7 @@ export function findInkLocation(): InkLocation | undefined {
     // A run that the lecturer has changed or steps through has many pictures on one screen of the lecture.
     const isTask = findKeyStepOfScreen(lecture, screen)?.kind === 'task'
     const step = run && !isTask && !isRunFollowingLectureKeySteps(run) ? `/${nameRun(run)}/${nameStepOfRun(run)}` : ''
-    return { document: `lecture/${lecture.id}`, screen: nameLectureScreen(lecture, screen) + step }
+    return { document: nameLectureDocument(lecture), screen: nameLectureScreen(lecture, screen) + step }
   }
   if (page === undefined) return run && { document: `run/${nameRun(run)}`, screen: nameStepOfRun(run) }
   return {

@@ -34,3 +34,7 @@ export type InkPoint = InkStroke['points'][number]
 /** Reads the stored strokes of one screen. A damaged stroke is left out. */
 export const readInk = (stored: unknown): InkStroke[] =>
   Array.isArray(stored) ? stored.filter((stroke) => v.is(strokeSchema, stroke)) : []
+
+/** Reads the names under which the ink of a lecture's edited key steps is stored. Throws if they are damaged. */
+export const readInkNames = (stored: unknown): Record<string, string> =>
+  v.parse(v.record(v.string(), v.string()), stored)

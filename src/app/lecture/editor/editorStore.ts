@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
+import { keepInkThroughEdit } from '../../ink/screenNames.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
 import { type KeyStepChange, updateDraftKeyStep } from './model/draftEdits.ts'
@@ -143,5 +144,6 @@ function restore(from: StackName, to: StackName, announcement: string): void {
 function commit({ draft: changed, selected }: Snapshot, changes: Partial<EditorState>, kind: DraftChangeKind): void {
   const { draftId, draft: before = changed } = useLectureEditor.getState()
   const draft = changed.assignment ? withTimeOfChange(keepEarlierVersions(before, changed, kind)) : changed
+  keepInkThroughEdit(before, draft)
   useLectureEditor.setState({ draft, selected, ...changes, isStored: storeDraft(draftId, draft, true) })
 }
