@@ -198,6 +198,9 @@ test('a question takes a number with a tolerance, or several choices', async ({ 
   expect((await savedStops(page))[1].beats).toMatchObject([
     { select_all: true, choices: [{ correct: true }, {}, { correct: true }] },
   ])
+  await questionEditor.number(page).click()
+  await expect(questionEditor.correctNumber(page)).toHaveValue('5')
+  await expect(questionEditor.tolerance(page)).toHaveValue('0.5')
 })
 
 test('a task gets a goal from a fact of the run, and keeps the fields that have no form', async ({ page }) => {

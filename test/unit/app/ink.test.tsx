@@ -1,9 +1,22 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { nameLectureScreen } from '../../../src/app/ink/inkLocation.ts'
 import { addStroke, clearInk, readStrokes, undoInk } from '../../../src/app/ink/inkStorage.ts'
+import { keepInkThroughEdit, nameLectureDocument, nameLectureScreen } from '../../../src/app/ink/screenNames.ts'
 import { chooseAnchors, type Landmarks, placeStroke } from '../../../src/app/ink/strokeAnchors.ts'
+import {
+  changeKindOfDraftKeyStep,
+  insertDraftKeyStep,
+  removeDraftItem,
+  updateDraftKeyStep,
+} from '../../../src/app/lecture/editor/model/draftEdits.ts'
+import {
+  createDraftKeyStep,
+  draftToLecture,
+  type LectureDraft,
+  listDraftStops,
+} from '../../../src/app/lecture/editor/model/lectureDraft.ts'
 import type { LectureDocument } from '../../../src/engine/lecture/lecture.ts'
 import { type InkPoint, type InkStroke, readInk } from '../../../src/loading/stored/readInk.ts'
+import { sampleDraft } from './lecture-editor/sampleDraft.ts'
 
 const WINDOW = { width: 1000, height: 500 }
 
@@ -142,4 +155,63 @@ test('a screen keeps its ink when stops and screens are inserted before it', () 
     [1, 2],
   ].map(([stop, keyStep]) => nameLectureScreen(edited, { section: 0, stop, keyStep }) === name)
   expect(matches).toEqual([false, false, true, false])
+})
+
+describe('the ink of a draft', () => {
+  let draft: LectureDraft
+  const keySteps = () => listDraftStops(draft)[0].beats
+  const locate = (keyStep: number) => ({
+    document: nameLectureDocument(draft),
+    screen: nameLectureScreen(draftToLecture(draft), { section: 0, stop: 0, keyStep }),
+  })
+  const countStrokes = () => keySteps().map((_, i) => readStrokes(locate(i)).length)
+  const change = (changed: LectureDraft) => {
+    keepInkThroughEdit(draft, changed)
+    draft = changed
+  }
+  const type = (index: number, claim: string) => change(updateDraftKeyStep(draft, keySteps()[index].id, { claim }))
+  const insertFirstHeadline = () =>
+    change(insertDraftKeyStep(draft, createDraftKeyStep({ ...keySteps()[0], claim: '1' }), keySteps()[0].id))
+
+  beforeEach(() => {
+    localStorage.clear()
+    draft = sampleDraft()
+    for (const keyStep of [0, 1, 1, 2, 2, 2]) addStroke(locate(keyStep), draw([[1, 2]]))
+  })
+
+  test('has the key that version 1.1 gave it', () => {
+    expect(locate(0)).toEqual({ document: 'lecture/untitled-lecture', screen: 'a/1bvwmrs/1' })
+  })
+
+  test('stays while a headline is typed, even through the headline of another screen', () => {
+    for (const claim of ['', '2', '23', '3', 'Done']) {
+      type(0, claim)
+      expect(countStrokes()).toEqual([1, 2, 3])
+    }
+  })
+
+  test('stays when the screen becomes a question, and a plain screen again', () => {
+    for (const kind of ['question', 'plain'] as const) {
+      change(changeKindOfDraftKeyStep(draft, keySteps()[1].id, kind))
+      expect(countStrokes()).toEqual([1, 2, 3])
+    }
+  })
+
+  test.each(['Edited', '2'])('returns with a removed screen whose headline is “%s”', (claim) => {
+    type(0, claim)
+    const before = draft
+    change(removeDraftItem(draft, keySteps()[0].id))
+    expect(countStrokes()).toEqual([2, 3])
+    change(before)
+    expect(countStrokes()).toEqual([1, 2, 3])
+  })
+
+  test('does not appear on a new screen that has the old headline', () => {
+    type(0, 'Edited')
+    insertFirstHeadline()
+    expect(countStrokes()).toEqual([1, 0, 2, 3])
+    change(removeDraftItem(removeDraftItem(draft, keySteps()[0].id), keySteps()[1].id))
+    insertFirstHeadline()
+    expect(countStrokes()).toEqual([2, 0, 3])
+  })
 })

@@ -1,11 +1,13 @@
 /** @module-tag slow */
 import { withKinds } from '../../../../src/loading/screenKinds.ts'
 import '../../../support/loadApp.ts'
-import { beforeEach, expect, test, vi } from 'vitest'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { changeKindWithNotice } from '../../../../src/app/lecture/editor/changeKind.ts'
 import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
 import { editDraft, editKeyStep, startDraft, useLectureEditor } from '../../../../src/app/lecture/editor/editorStore.ts'
 import { addStepToDraft, addStopToDraft } from '../../../../src/app/lecture/editor/model/addStop.ts'
 import {
+  changeAnswerKindOfDraftKeyStep,
   changeKindOfDraftKeyStep,
   moveDraftItem,
   removeDraftItem,
@@ -15,6 +17,7 @@ import {
   createLectureDraft,
   draftToLecture,
   EMPTY_LECTURE,
+  locateDraftItem,
 } from '../../../../src/app/lecture/editor/model/lectureDraft.ts'
 import { restoreOverlongFields } from '../../../../src/app/lecture/editor/model/longTexts.ts'
 import {
@@ -25,6 +28,7 @@ import {
 } from '../../../../src/app/lecture/editor/model/newScreens.ts'
 import { readLecture } from '../../../../src/loading/readLecture.ts'
 import { PROBLEM_TYPES } from '../../../../src/problems/problemTypes.ts'
+import { useNotices } from '../../../../src/store/notices.ts'
 import { idOf, outlineOf, sampleDraft, sampleStop } from './sampleDraft.ts'
 
 const editor = useLectureEditor.getState
@@ -92,9 +96,71 @@ test('an edit that leaves a question without a correct choice is refused', async
 
 test('a change of the kind keeps the headline and the body, and stores no field of the old kind', async () => {
   editKeyStep(id('T'), { body: { paragraph: 'Why?' }, notes: 'Ask first.' })
-  editDraft((draft) => changeKindOfDraftKeyStep(draft, id('T'), { kind: 'plain' }))
+  editDraft((draft) => changeKindOfDraftKeyStep(draft, id('T'), 'plain'))
   const [, show] = await reload()
   expect(show.beats[2]).toEqual(screen('T', { kind: 'plain', body: { paragraph: 'Why?' }, notes: 'Ask first.' }))
+})
+
+describe('switching a kind and back', () => {
+  const keyStep = (name: string) => locateDraftItem(editor().draft, id(name)).keyStep
+  const setKind = (name: string, kind) =>
+    changeKindWithNotice(id(name), (draft) => changeKindOfDraftKeyStep(draft, id(name), kind))
+  const setAnswerKind = (kind) =>
+    changeKindWithNotice(id('Q'), (draft) => changeAnswerKindOfDraftKeyStep(draft, id('Q'), kind))
+  const choicesWith = (...correct: string[]) =>
+    ['a', 'b', 'c'].map((text) => ({ text, explanation: `why ${text}`, correct: correct.includes(text) || undefined }))
+  const notice = () => useNotices.getState().notices.at(-1)?.title
+  const ANSWERS = {
+    choice: { choices: choicesWith('b') },
+    selectAll: { choices: choicesWith('a', 'c'), select_all: true },
+    number: { choices: [], entry: { kind: 'number', correct: 5, tolerance: 1, unit: 'ms', explanation: 'Why.' } },
+    list: { choices: [], entry: { kind: 'list', correct: [3, 1] } },
+    set: { choices: [], entry: { kind: 'set', correct: [2, 4] } },
+    text: { choices: [], entry: { kind: 'text', correct: ['quorum', 'majority'] } },
+    written: { choices: [], entry: { kind: 'written', correct: 'A model answer.' } },
+  }
+
+  test.each(Object.entries(ANSWERS))('keeps an answer of the kind %s', async (kind, answer) => {
+    setAnswerKind(kind)
+    editKeyStep(id('Q'), answer)
+    const [before] = await reload()
+    for (const other of Object.keys(ANSWERS).filter((name) => name !== kind)) setAnswerKind(other)
+    for (const other of ['plain', 'question']) setKind('Q', other)
+    setAnswerKind(kind)
+    expect((await reload())[0]).toEqual(before)
+    for (const other of ['plain', 'question']) setKind('Q', other)
+    expect((await reload())[0]).toEqual(before)
+  })
+
+  test('keeps a choice that was reworded in between, and follows a new correct choice', () => {
+    editKeyStep(id('Q'), ANSWERS.selectAll)
+    setAnswerKind('choice')
+    expect(keyStep('Q').choices).toEqual(choicesWith('a'))
+    editKeyStep(id('Q'), { choices: choicesWith('a').with(2, { text: 'C', explanation: '' }) })
+    setAnswerKind('selectAll')
+    expect(keyStep('Q').choices.filter(({ correct }) => correct)).toMatchObject([{ text: 'a' }, { text: 'C' }])
+    setAnswerKind('choice')
+    editKeyStep(id('Q'), ANSWERS.choice)
+    setAnswerKind('selectAll')
+    expect(keyStep('Q').choices).toEqual(choicesWith('b'))
+  })
+
+  test('keeps a task and the question for the class, and says that they are not in use', () => {
+    editKeyStep(id('T'), { question: 'Why?' })
+    setKind('T', 'question')
+    expect(notice()).toMatchInlineSnapshot(`"Removed the task and the question for the class"`)
+    expect(keyStep('T').question).toBeUndefined()
+    setKind('T', 'plain')
+    setKind('T', 'task')
+    expect(keyStep('T')).toMatchObject({ task: TASK, question: 'Why?' })
+  })
+
+  test('leaves the answer of the other kind out of the lecture', () => {
+    editKeyStep(id('Q'), ANSWERS.text)
+    setKind('Q', 'plain')
+    expect(notice()).toMatchInlineSnapshot(`"Removed the correct answer"`)
+    expect(JSON.stringify(draftToLecture(editor().draft))).not.toContain('majority')
+  })
 })
 
 test('long texts in the new fields survive a reload, and blank lines are not stored', async () => {

@@ -2,9 +2,9 @@ import { useRef } from 'react'
 import { flushSync } from 'react-dom'
 import type { Question } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { SegmentedControl } from '../../../../ui/controls/SegmentedControl.tsx'
-import { showDraftNotice } from '../draftNotice.ts'
-import { editKeyStep, undoDraftEdit } from '../editorStore.ts'
-import { type AnswerKind, changeAnswerKind, getAnswerKind, nameEnteredAnswers } from '../model/answerKinds.ts'
+import { changeKindWithNotice } from '../changeKind.ts'
+import { type AnswerKind, getAnswerKind } from '../model/answerKinds.ts'
+import { changeAnswerKindOfDraftKeyStep } from '../model/draftEdits.ts'
 import type { DraftItemId } from '../model/lectureDraft.ts'
 import styles from './EditorForm.module.css'
 import { QuestionChoiceFields } from './QuestionChoiceFields.tsx'
@@ -26,11 +26,9 @@ export function QuestionFields({ id, question }: { id: DraftItemId; question: Qu
   const fields = useRef<HTMLDivElement>(null)
   const change = (kind: AnswerKind) => {
     if (kind === getAnswerKind(question)) return
-    const changed = changeAnswerKind(question, kind)
-    flushSync(() => editKeyStep(id, changed))
-    const removed = nameEnteredAnswers(changed) ? undefined : nameEnteredAnswers(question)
-    if (removed) showDraftNotice(`Removed the ${removed}`, [], { label: 'Undo', run: undoDraftEdit })
-    if (changed.entry) fields.current?.querySelector<HTMLElement>('input, textarea')?.focus()
+    flushSync(() => changeKindWithNotice(id, (draft) => changeAnswerKindOfDraftKeyStep(draft, id, kind)))
+    if (kind !== 'choice' && kind !== 'selectAll')
+      fields.current?.querySelector<HTMLElement>('input, textarea')?.focus()
   }
   return (
     <div ref={fields}>

@@ -1,33 +1,58 @@
-import type { Question } from '../../../../engine/lecture/lectureKeyStep.ts'
-import { type EntryKind, formatModelEntry } from '../../../../engine/lecture/questionEntry.ts'
+import type { Question, QuestionChoice } from '../../../../engine/lecture/lectureKeyStep.ts'
+import type { EntryKind, QuestionEntry } from '../../../../engine/lecture/questionEntry.ts'
 import { NEW_QUESTION_CHOICES } from './newScreens.ts'
 
 export type AnswerKind = 'choice' | 'selectAll' | EntryKind
 
-type AnswerFields = Omit<Question, 'claim'>
+export type AnswerFields = Omit<Question, 'claim'>
 
 export const getAnswerKind = ({ entry, select_all }: AnswerFields): AnswerKind =>
   entry?.kind ?? (select_all ? 'selectAll' : 'choice')
 
-/** Returns the fields of a question that takes another kind of answer. They keep whatever fits the new kind. */
-export function changeAnswerKind({ choices, entry }: AnswerFields, kind: AnswerKind): AnswerFields {
+/** Puts an answer in front of the earlier answers, where it replaces the answer of the same kind. */
+export const rememberAnswer = (
+  { choices, select_all, entry }: AnswerFields,
+  earlier: readonly AnswerFields[] = [],
+): AnswerFields[] => [
+  { choices, select_all, entry },
+  ...earlier.filter((other) => getAnswerKind(other) !== getAnswerKind({ choices, select_all, entry })),
+]
+
+/**
+ * Returns the fields of a question that takes a kind of answer. Whatever fits that kind comes from the latest answer
+ * that has it.
+ *
+ * @param answers the answers that the question has had, latest first.
+ */
+export function restoreAnswer(answers: readonly AnswerFields[], kind: AnswerKind): AnswerFields {
+  const sameKind = answers.find((answer) => getAnswerKind(answer) === kind)
   if (kind === 'choice' || kind === 'selectAll') {
-    const kept = entry ? NEW_QUESTION_CHOICES : choices
-    if (kind === 'selectAll') return { choices: kept, select_all: true, entry: undefined }
-    // With several correct choices, any one of them would earn the points.
-    const first = kept.findIndex(({ correct }) => correct)
-    const single = kept.map((choice, i) => ({ ...choice, correct: i === first || undefined }))
-    return { choices: single, select_all: undefined, entry: undefined }
+    const latest = answers.find(({ entry }) => entry === undefined)?.choices ?? NEW_QUESTION_CHOICES
+    const choices = markCorrectChoices(latest, sameKind?.choices ?? [], kind === 'selectAll')
+    return { choices, select_all: kind === 'selectAll' || undefined, entry: undefined }
   }
-  const explanation = entry?.explanation
-  const numbers = entry?.kind === 'list' || entry?.kind === 'set' ? entry.correct : null
-  const changed =
-    kind === 'list' || kind === 'set' ? { kind, correct: numbers, explanation } : { kind, correct: null, explanation }
-  return { choices: [], select_all: undefined, entry: changed }
+  const entries = answers.flatMap(({ entry }) => entry ?? [])
+  const [numbers = null] = entries.flatMap((one) => (one.kind === 'list' || one.kind === 'set' ? [one.correct] : []))
+  const entry: QuestionEntry =
+    kind === 'list' || kind === 'set' ? { kind, correct: numbers } : (sameKind?.entry ?? { kind, correct: null })
+  return { choices: [], select_all: undefined, entry: { ...entry, explanation: entries[0]?.explanation } }
 }
 
-/** Names the answers that the user has entered. Returns undefined if there are none. */
-export function nameEnteredAnswers({ choices, entry }: AnswerFields): string | undefined {
-  if (entry) return formatModelEntry(entry) && 'correct answer'
-  return choices.some(({ text }) => text) ? 'choices' : undefined
+/** Restores the correct choices that this kind had in `earlier`, unless the user has since chosen others. */
+function markCorrectChoices(
+  choices: readonly QuestionChoice[],
+  earlier: readonly QuestionChoice[],
+  selectsAll: boolean,
+): readonly QuestionChoice[] {
+  // The user may have reworded a choice, or added or removed a choice.
+  const wasCorrect = (choice: QuestionChoice, i: number) =>
+    (earlier.length === choices.length ? earlier[i] : earlier.find(({ text }) => text === choice.text))?.correct
+  const stillCorrect = choices.findIndex((choice, i) => choice.correct && wasCorrect(choice, i))
+  if (selectsAll && stillCorrect < 0) return choices
+  // With several correct choices in a question of one choice, any one of them would earn the points.
+  const single = stillCorrect < 0 ? choices.findIndex(({ correct }) => correct) : stillCorrect
+  return choices.map((choice, i) => ({
+    ...choice,
+    correct: (selectsAll ? choice.correct || wasCorrect(choice, i) : i === single) || undefined,
+  }))
 }

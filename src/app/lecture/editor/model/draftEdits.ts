@@ -1,7 +1,7 @@
 import { toScenarioKeyStep } from '../../../../engine/lecture/keyStepSchema.ts'
 import type { LectureSection, LectureStop } from '../../../../engine/lecture/lecture.ts'
-import { isQuestionKind, type LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
-import type { ScenarioKeyStep } from '../../../../engine/scenario/scenario.ts'
+import { isQuestionKind, type LectureKeyStep, type ScreenKind } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { type AnswerKind, getAnswerKind, rememberAnswer, restoreAnswer } from './answerKinds.ts'
 import {
   type DraftItemId,
   type DraftKeyStep,
@@ -78,8 +78,8 @@ type OmitFromEach<Union, Field extends PropertyKey> = Union extends unknown ? Om
 /** New values for fields that the key step's kind has. */
 export type KeyStepChange = Partial<OmitFromEach<LectureKeyStep, 'kind'>>
 
-/** A kind, with the fields that only this kind has. */
-export type FieldsOfScreenKind = OmitFromEach<LectureKeyStep, keyof ScenarioKeyStep | 'id' | 'body' | 'points'>
+/** A practice stop has only problems, and no other stop has any. */
+export type ChoosableScreenKind = Exclude<ScreenKind, 'problem'>
 
 const mapKeyStep = (draft: LectureDraft, id: DraftItemId, change: (keyStep: DraftKeyStep) => DraftKeyStep) =>
   mapDraftKeySteps(draft, (keyStep) => (keyStep.id === id ? change(keyStep) : keyStep))
@@ -87,17 +87,39 @@ const mapKeyStep = (draft: LectureDraft, id: DraftItemId, change: (keyStep: Draf
 export const updateDraftKeyStep = (draft: LectureDraft, id: DraftItemId, fields: KeyStepChange): LectureDraft =>
   mapKeyStep(draft, id, (keyStep) => ({ ...keyStep, ...fields }) as DraftKeyStep)
 
-/** Replaces the fields of a key step's kind, and keeps the fields that all kinds share. */
+/** Changes the kind of a key step. The fields of the previous kind return if the user chooses that kind again. */
 export const changeKindOfDraftKeyStep = (
   draft: LectureDraft,
   id: DraftItemId,
-  fields: FieldsOfScreenKind,
+  kind: ChoosableScreenKind,
 ): LectureDraft =>
   mapKeyStep(draft, id, (keyStep) => {
-    const { points, body, originalClaim } = keyStep
+    const { points, body, originalClaim, otherKinds: earlier = {} } = keyStep
+    const answers = keyStep.kind === 'question' ? rememberAnswer(keyStep, earlier.answers) : (earlier.answers ?? [])
+    const task = keyStep.kind === 'task' ? keyStep.task : earlier.task
+    const question = keyStep.question ?? earlier.question
+    const shared = { id, points, ...toScenarioKeyStep(keyStep), body, originalClaim }
     // The headline of a question replaces the question to the class, or the screen would ask two questions.
-    const question = isQuestionKind(fields.kind) ? undefined : keyStep.question
-    return { id, points, ...toScenarioKeyStep(keyStep), question, body, originalClaim, ...fields } as DraftKeyStep
+    const changed = isQuestionKind(kind)
+      ? { ...shared, question: undefined, otherKinds: { answers, task, question } }
+      : { ...shared, question, otherKinds: { answers, task } }
+    switch (kind) {
+      case 'question':
+        return { ...changed, kind, ...restoreAnswer(answers, answers[0] ? getAnswerKind(answers[0]) : 'choice') }
+      case 'task':
+        return { ...changed, kind, task: task ?? {} }
+      case 'plain':
+      case 'answer':
+        return { ...changed, kind }
+    }
+  })
+
+/** Changes the kind of answer that a question takes. The previous answer returns if the user chooses its kind again. */
+export const changeAnswerKindOfDraftKeyStep = (draft: LectureDraft, id: DraftItemId, kind: AnswerKind): LectureDraft =>
+  mapKeyStep(draft, id, (keyStep) => {
+    if (keyStep.kind !== 'question') return keyStep
+    const answers = rememberAnswer(keyStep, keyStep.otherKinds?.answers)
+    return { ...keyStep, ...restoreAnswer(answers, kind), otherKinds: { ...keyStep.otherKinds, answers } }
   })
 
 /** Inserts a section after the section that contains the item `after`, or else at the end. */

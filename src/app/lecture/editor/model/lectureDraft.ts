@@ -11,13 +11,23 @@ import {
   type LectureWithOptionalIds,
   withLectureIds,
 } from '../../../../engine/lecture/lectureIds.ts'
-import { isItemKind, type LectureKeyStep } from '../../../../engine/lecture/lectureKeyStep.ts'
+import { isItemKind, type LectureKeyStep, type LectureTask } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { fillInSubjectsOfStop } from '../../../../loading/fillInSubjects.ts'
 import { isKeyStepAfterQuestion } from '../../../../loading/lectureKeyStepErrors.ts'
+import type { AnswerFields } from './answerKinds.ts'
 
 /** The ID of a section, stop or key step. In the editor, every key step has an ID, but files keep it only for questions, tasks and an assignment's problems. */
 export type DraftItemId = string
+
+/** The user's work for other kinds of screen or answer. It returns with its kind, but no file or storage holds it. */
+interface FieldsOfOtherKinds {
+  /** The latest answer of each kind, latest first. */
+  readonly answers?: readonly AnswerFields[]
+  readonly task?: LectureTask
+  /** The question for the class. */
+  readonly question?: string
+}
 
 export type DraftKeyStep = LectureKeyStep & {
   readonly id: DraftItemId
@@ -25,6 +35,7 @@ export type DraftKeyStep = LectureKeyStep & {
   readonly points?: number
   /** The headline that the Reset button restores. */
   readonly originalClaim: string
+  readonly otherKinds?: FieldsOfOtherKinds
 }
 
 export type DraftLectureStop = LectureStop<DraftKeyStep>
@@ -130,7 +141,7 @@ function withoutUnfinishedFields(keyStep: LectureKeyStep, mayBeAnswer: () => boo
  */
 export function draftToLecture(draft: LectureDraft): LectureDocument {
   const toSection = (section: DraftSection) => {
-    const toKeyStep = ({ id, originalClaim: _claim, ...keyStep }: DraftKeyStep): LectureKeyStep => {
+    const toKeyStep = ({ id, originalClaim: _claim, otherKinds: _other, ...keyStep }: DraftKeyStep): LectureKeyStep => {
       const isAssignment = draft.assignment !== undefined
       const isItem = isItemKind(keyStep.kind, isAssignment)
       const finished = {
