@@ -1,6 +1,7 @@
 import type { PhraseTable } from '../../engine/text/phraseTable.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { mainView } from '../../store/view.ts'
+import { isDialogOpen } from '../../ui/dialog/isDialogOpen.ts'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { type AppCommand, isRunActive } from './appCommand.ts'
 import { commandsWithShortcuts } from './keyCommands.ts'
@@ -159,12 +160,4 @@ export function wouldMoveSlider(event: KeyboardEvent): boolean {
 function mapSliderKey({ key, target }: KeyboardEvent): string | undefined {
   if (!isTimeline(target)) return undefined
   return key === 'ArrowUp' ? 'ArrowRight' : key === 'ArrowDown' ? 'ArrowLeft' : undefined
-}
-
-const OPEN_DIALOG_SELECTOR =
-  'dialog[open], [role=dialog]:not(dialog, [hidden], [data-state=closed]), ' +
-  '[role=alertdialog]:not(dialog, [hidden], [data-state=closed]), [role=menu]:not([hidden], [data-state=closed])'
-
-export function isDialogOpen(): boolean {
-  return document.querySelector(OPEN_DIALOG_SELECTOR) !== null
 }

@@ -1,5 +1,6 @@
 import { usePreferences } from '../../store/preferences.ts'
-import { isDialogOpen, isTyping } from '../commands/keyEvents.ts'
+import { isDialogOpen } from '../../ui/dialog/isDialogOpen.ts'
+import { isTyping } from '../commands/keyEvents.ts'
 import { useScreenNumber } from '../presenter/screenNumberStore.ts'
 
 const MAX_DIGITS = 5

@@ -2,11 +2,12 @@ import { GitBranch, Undo2 } from 'lucide-react'
 import { use, useEffect, useRef } from 'react'
 import { flushSync } from 'react-dom'
 import { NOTICE_UNTIL_STEP_CHANGES, showInfoNotice } from '../../store/notices.ts'
+import { isPanelOpen } from '../../store/panel.ts'
 import { useIsQuestionOpen } from '../../store/presentedStop.ts'
 import { useSession } from '../../store/session/session.ts'
 import { mainView, useView } from '../../store/view.ts'
+import { isDialogOpen } from '../../ui/dialog/isDialogOpen.ts'
 import { useIsChangingSettings } from '../../ui/page/useScreenToggles.ts'
-import { useDialogs } from '../dialogs/dialogStore.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { isInLecture, useLecture } from '../lecture/lectureStore.ts'
 import { LabContext } from '../run-page/labContext.ts'
@@ -82,13 +83,18 @@ function isKeyTakenByControl({ key, target, ctrlKey, metaKey, altKey }: Keyboard
   return target instanceof HTMLInputElement && key.startsWith('Page')
 }
 
+/** Whether a shortcut on Esc has something to close that is smaller than the settings. */
+const isEscapeTaken = (): boolean =>
+  isPanelOpen('Why') || isPanelOpen('Futures') || mainView.getState().followedWord !== undefined
+
 /**
  * Esc closes the settings instead of ending presenter mode. A control keeps the focus after a choice, and the next
  * press of Page Down must still step through the run instead of choosing another value.
  */
 function handleKeyWhileOpen(event: KeyboardEvent): void {
-  if (!mainView.getState().isChangingSettings || event.defaultPrevented || useDialogs.getState().open) return
+  if (!mainView.getState().isChangingSettings || event.defaultPrevented || isDialogOpen()) return
   if (event.key === 'Escape') {
+    if (isEscapeTaken()) return
     event.preventDefault()
     discardSettingChanges()
   } else if (isKeyTakenByControl(event)) {

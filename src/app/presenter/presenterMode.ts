@@ -2,6 +2,7 @@ import { useEffect } from 'react'
 import { create } from 'zustand'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { mainView, setPresenterMode } from '../../store/view.ts'
+import { isDialogOpen } from '../../ui/dialog/isDialogOpen.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { useDialogs } from '../dialogs/dialogStore.ts'
 import { openSpeakerView } from '../lecture/speaker/openSpeakerView.ts'
@@ -67,6 +68,7 @@ function onFullScreenChange(): void {
   if (document.fullscreenElement || !hasRequestedFullScreen) return
   hasRequestedFullScreen = false
   const isCovered =
+    isDialogOpen() ||
     useDialogs.getState().open !== undefined ||
     useCurrentPanel.getState().id !== undefined ||
     mainView.getState().isChangingSettings

@@ -12,6 +12,7 @@ export const outcome = {
   columnsAfterCrashOf58: ['Your run', 'Without the crash of node 58'],
   showAll: button('Show all'),
   compareRuns: button('Compare the runs'),
+  openTable: (scope: Scope) => scope.locator('[data-open-outcome]'),
   evidenceMarks: (scope: Scope) => scope.locator('[data-evidence]'),
   suggestion: (scope: Scope) => scope.locator('[data-suggestion]'),
   nextTopic: (scope: Scope) => scope.locator('[data-next-topic]'),

@@ -77,8 +77,11 @@ function Fields({ opened: { scenario, frame } }: { opened: ChordRun }) {
         aria-describedby={`${id}-error`}
         // The error stays while the user types, so that the controls below do not move under the pointer.
         onChange={({ target }) => setDraft({ text: target.value, error: draft?.error })}
-        onKeyDown={({ key }) => {
-          if (key === 'Escape') setDraft(undefined)
+        onKeyDown={(event) => {
+          if (event.key !== 'Escape' || draft === undefined) return
+          // This press discards only the typed text, and not the settings around the field.
+          event.preventDefault()
+          setDraft(undefined)
         }}
       />
       <IdentifierBitsStepper scenario={scenario} onChanged={(bits) => draft?.isSubmitted && apply(bits)} />
