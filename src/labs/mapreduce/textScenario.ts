@@ -101,10 +101,7 @@ export function createScenarioFromInput(
     seed: current?.seed ?? 1,
     network: current?.network ?? { latency_ms: 10, loss: 0, duplication: 0 },
     config,
-    actions: (current?.actions ?? [{ do: 'submit', mark: 'Start', mark_id: 'submit' }]).filter(
-      // Drop manual user actions, because they refer to step numbers of the previous run.
-      ({ at_step }) => at_step === undefined,
-    ),
+    actions: current?.actions ?? [{ do: 'submit', mark: 'Start', mark_id: 'submit' }],
     ...(current?.without && { without: current.without }),
     ...(current?.instead && { instead: current.instead }),
     expect: [],

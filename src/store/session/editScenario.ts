@@ -9,7 +9,8 @@ import { goToFirstKeyStepWhenReady } from '../player/steppingMode.ts'
 import { mainView } from '../view.ts'
 import { keepMomentAfterEdit } from './keepMoment.ts'
 import type { LoadedRun, SessionSnapshot } from './openRun.ts'
-import { mainSession, showRemovedActionsNotice } from './session.ts'
+import { showRemovedActionsNotice } from './removedActions.ts'
+import { mainSession } from './session.ts'
 import { applyScenarioEdit } from './userEdits.ts'
 
 /**

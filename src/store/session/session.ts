@@ -10,7 +10,7 @@ import { assertScenarioFitsInBrowser } from '../../loading/pageLimits.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { isEmbedded } from '../embedded.ts'
 import { getCachedBuiltInScenario, loadBuiltInScenario } from '../loading/builtInScenarios.ts'
-import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showInfoNotice } from '../notices.ts'
+import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../notices.ts'
 import { type ReadOnlyStore, useStoreSelector } from '../runStore.ts'
 import { omitActionsOfLesson, showNoticeAboutSkippedActions } from '../skippedActionNotice.ts'
 import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
@@ -19,6 +19,7 @@ import { type BranchDefinition, type BranchId, BranchTree } from './branchTree.t
 import { appendContinuation } from './continueRun.ts'
 import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
+import { showRemovedActionsNotice } from './removedActions.ts'
 import {
   EMPTY_UNDO_HISTORY,
   entryToRedo,
@@ -28,13 +29,7 @@ import {
   type UndoEntry,
   type UndoHistory,
 } from './undoHistory.ts'
-import {
-  applyScenarioEdit,
-  applyUserActions,
-  type RemovedActionsKind,
-  type SessionChangeResult,
-  toSessionSnapshot,
-} from './userEdits.ts'
+import { applyScenarioEdit, applyUserActions, type SessionChangeResult, toSessionSnapshot } from './userEdits.ts'
 
 /** To save memory, the undo history discards a recording with more steps than this. Undo then records the run again. */
 const MAX_KEPT_STEPS = 5_000
@@ -120,25 +115,6 @@ function catchUserCodeError(applyChange: () => SessionChangeResult): SessionChan
 /** Reports an error in the user's protocol or a bug in Clusterscope. The recorded steps stay on screen. */
 function showSimulationError(error: unknown): void {
   showErrorNotice('The simulation stopped because of an error', [thrownErrorMessage(error)], NOTICE_UNTIL_PAGE_CHANGES)
-}
-
-const REMOVED_ACTIONS_TITLES: Readonly<Record<RemovedActionsKind, string>> = {
-  later: 'Your later actions were removed',
-  byHand: 'Your actions on messages (such as drops) were removed',
-  allOfScript: 'The scenario’s actions on messages (such as drops) were removed',
-  someOfScript: 'Some of the scenario’s actions on messages (such as drops) were removed',
-}
-
-/** Shows a notice that the user's or the scenario's actions on messages were removed. */
-export function showRemovedActionsNotice(
-  leftOut: RemovedActionsKind,
-  undoHint = 'Choose Undo to return to the previous run.',
-): void {
-  const reason =
-    leftOut === 'later'
-      ? 'You changed the system at an earlier step.'
-      : 'These actions applied to messages that are never sent with the new settings.'
-  showInfoNotice(REMOVED_ACTIONS_TITLES[leftOut], [`${reason} ${undoHint}`], NOTICE_UNTIL_PAGE_CHANGES)
 }
 
 /** Creates the session store of one open run. */

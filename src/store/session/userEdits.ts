@@ -30,6 +30,7 @@ import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { firstStepChangedByUser } from './firstStepChangedByUser.ts'
 import { builtInScenarioNameOf, type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
 import { isOwnSystem } from './ownSystem.ts'
+import { findRemovedActionsOfUser, type RemovedActionsKind } from './removedActions.ts'
 
 /**
  * Returns the actions of a built-in scenario. Each action with `at_step` also gets the name of the event at that step.
@@ -80,17 +81,10 @@ export type SessionChangeResult =
   | {
       readonly ok: true
       readonly next: SessionSnapshot
-      /** Set if actions were removed because the messages that they apply to no longer exist. */
+      /** Set if the change has removed actions, which the user must be told. */
       readonly removedActions?: RemovedActionsKind
     }
   | ValidationFailure
-
-/**
- * Says which actions on messages (such as drops) an edit removed. `byHand`: actions that the user added. `allOfScript`
- * and `someOfScript`: all or some of the scenario's own actions on messages. `later`: the actions after the step at which
- * the user has changed an own system.
- */
-export type RemovedActionsKind = 'byHand' | 'allOfScript' | 'someOfScript' | 'later'
 
 /**
  * Applies the user's actions after the current step. This normally creates a new branch. At the end of a branch or of
@@ -268,13 +262,15 @@ export function applyScenarioEdit(
   const shouldNotify =
     serializeRunParameters(scenario) !== serializeRunParameters(shown) ||
     removed.some((item) => includesAction(actions, item))
-  const leftOut =
+  const ofMessages =
     removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
+  const ofUser = findRemovedActionsOfUser(opened, changed) ?? (ofMessages === 'byHand' ? ofMessages : undefined)
+  const leftOut = ofUser ?? ofMessages
   const { basedOn } = scenario
   const original = getCachedBuiltInScenario(basedOn)
   if (original === undefined) return succeed(scenario, undefined, leftOut)
   // If all values match the original again, restore the original with its title and summary.
-  if (producesSameRun(scenario, original)) return succeed(original, basedOn)
+  if (producesSameRun(scenario, original)) return succeed(original, basedOn, ofUser)
   if (isBuildScenarioName(basedOn)) return succeed({ ...scenario, summary: '' }, undefined, leftOut)
   return succeed(withTitleDescribingEdits(protocol, scenario, original), undefined, leftOut)
 }
@@ -291,7 +287,7 @@ function noteChangeOfRun(before: Scenario, after: Scenario, step: number): Scena
 }
 
 /**
- * Determines whether the removed actions were the user's or the scenario's own.
+ * Determines whether the removed actions on messages were the user's (`byHand`) or the scenario's own.
  *
  * @param script the actions of the built-in scenario. Every other action was added by the user. If `script` is empty,
  * only the actions that created branches count as added by the user.

@@ -1,4 +1,6 @@
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
+import { createStableRingScenario } from '../../../src/labs/chord/settings/customRing.ts'
+import { createScenarioFromText } from '../../../src/labs/mapreduce/textScenario.ts'
 import { createReplicaCountEditor } from '../../../src/labs/quorum/actions/replicaCountEditor.ts'
 import { withQuorumConfig } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
@@ -161,3 +163,61 @@ test.each([{ dimensions: 3 }, { overlay: 'kademlia' }])(
     expect(recording.frame(recording.length).operations.map(({ result }) => result.value)).toEqual([null, null, 'red'])
   },
 )
+
+describe('an edit after the user’s actions', () => {
+  beforeEach(() => useNotices.setState({ notices: [] }))
+  async function actAt(step: number, action) {
+    mainSession.getState().goTo(step)
+    expect(mainSession.getState().act(action)).toEqual([])
+    await recorded()
+  }
+  const crashedAtEnd = (node) => opened().recording.frame(opened().length).status(node) === 'crashed'
+  const changeSeed = () => edit('seed', (old) => ({ ...old, seed: 9 }))
+
+  test.each([0.3, 0.6, 1])('keeps a crash at %d of word count when the text changes', async (share) => {
+    await openBuiltIn('mapreduce-word-count')
+    await actAt(Math.floor(share * opened().length), { do: 'crash', node: 'w2' })
+    for (const text of ['one word', 'to be or not to be, that is the question\n'.repeat(20)]) {
+      await edit('text', (old) => createScenarioFromText('Your text', text, old))
+      expect(crashedAtEnd('w2')).toBe(true)
+      expect(notice()).toBeUndefined()
+    }
+  })
+
+  test('says so if it removes them, and Undo restores them', async () => {
+    await openBuiltIn('chord-join-50')
+    await actAt(3, { do: 'crash', node: 15 })
+    await edit('the nodes', (old) => createStableRingScenario(old, [1, 15, 40]))
+    expect(notice()).toMatchInlineSnapshot(`"Your actions were removed"`)
+    mainSession.getState().undo()
+    await recorded()
+    expect(crashedAtEnd(15)).toBe(true)
+  })
+
+  test('says so if it removes some of them', async () => {
+    await openBuiltIn('chord-join-50')
+    await actAt(3, { do: 'crash', node: 15 })
+    await actAt(5, { do: 'crash', node: 8 })
+    await edit('the nodes', (old) => ({ ...old, actions: old.actions.filter(({ node }) => node !== 8) }))
+    expect(notice()).toMatchInlineSnapshot(`"Some of your actions were removed"`)
+  })
+
+  test('says so only if another branch has actions that the branch on screen lacks', async () => {
+    await openBuiltIn('chord-join-50')
+    await actAt(3, { do: 'crash', node: 15 })
+    await actAt(5, { do: 'crash', node: 8 })
+    await changeSeed()
+    expect(notice()).toBeUndefined()
+    mainSession.getState().undo()
+    mainSession.getState().switchTo(0)
+    await recorded()
+    await changeSeed()
+    expect(notice()).toMatchInlineSnapshot(`"Your other branches were removed"`)
+  })
+
+  test('says nothing if it removes only the lesson’s own actions', async () => {
+    await openBuiltIn('chord-join-50')
+    await edit('the nodes', (old) => createStableRingScenario(old, [1, 15, 40]))
+    expect(notice()).toBeUndefined()
+  })
+})

@@ -158,7 +158,11 @@ describe('changing a parameter in a branch', () => {
     const delayed = publicScenario('quorum-new-then-old')
     const delays = () => opened().scenario.actions.filter((action) => action.do === 'delay')
     await session().open(delayed, { builtIn: 'quorum-new-then-old' })
-    session().edit((old) => ({ ...old, config: { ...(old.config as object), read: 'writeBack', w: 1 } }))
+    session().edit((old) => ({
+      ...old,
+      basedOn: 'quorum-new-then-old',
+      config: { ...(old.config as object), read: 'writeBack', w: 1 },
+    }))
     expect(delays().map(({ message_name }) => message_name)).toEqual([
       'write writer>N2',
       'write writer>N3',
