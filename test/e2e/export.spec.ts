@@ -1,12 +1,15 @@
 import { execFileSync } from 'node:child_process'
+import { writeFileSync } from 'node:fs'
+import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
-import { unzipSync } from 'fflate'
+import { strFromU8, unzipSync } from 'fflate'
 import { PDFDocument } from 'pdf-lib'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { expect, open, test } from './support/fixtures.ts'
+import { openLectureFile } from './support/lectures.ts'
 import { modelOf } from './support/model.ts'
 
 // Use reduced motion so that colors are not measured halfway through a fade.
@@ -46,6 +49,30 @@ test('the exported SVG is self-contained and has the same text as the screen', a
   expect(withoutSpaces(read.words)).toContain(withoutSpaces(model.narrationAt(10)))
   expect(read.words).toContain('notify(50)')
   expect(svg).not.toMatch(/var\(|<script|foreignObject|(?:href|src)="(?!#|data:)|url\((?!#|data:)/)
+})
+
+test('exported code keeps its spaces and tabs', async ({ page, context }) => {
+  const beats = [{ claim: 'Code', body: { code: 'a = 1   # spaces\nb = 2\t# tab' } }]
+  const sections = [{ title: 'Section', stops: [{ title: 'Stop', text: true, beats }] }]
+  await openLectureFile(page, { schema: 'clusterscope-lecture/1', title: 'Code', sections })
+  await exporting.openButton(page).click()
+  const slide = strFromU8(unzipSync((await downloadExport(page, exporting.slides)).content)['ppt/slides/slide2.xml'])
+  expect(slide).toContain('>a = 1   # spaces<')
+  expect(slide).toContain('>b = 2   # tab<')
+
+  // The PDF files and the HTML file draw the same picture.
+  const file = test.info().outputPath('code.html')
+  writeFileSync(file, (await downloadExport(page, exporting.htmlFile)).content)
+  const exported = await context.newPage()
+  await exported.goto(`${pathToFileURL(file).href}#2`)
+  const comments = exported.locator('#picture text', { hasText: '#' })
+  await expect(comments).toHaveText([/spaces/, /tab/])
+  const columns = await comments.evaluateAll((texts: SVGTextElement[]) =>
+    texts.map((text) => text.getStartPositionOfChar(text.textContent.indexOf('#')).x),
+  )
+  expect(Math.abs(columns[0] - columns[1])).toBeLessThan(1)
+  expect(await comments.first().textContent()).toBe('a = 1   # spaces')
+  await exported.close()
 })
 
 test('a run is exported as PNG, trace, slides, handout and animation', async ({ page }) => {

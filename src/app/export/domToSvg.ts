@@ -1,5 +1,12 @@
 import { getCssZoom, getElementRectInViewport } from '../../ui/dom/cssZoom.ts'
-import { cloneSvgWithStyles, createSvgElement, type SvgAttributes, toRgbColor } from './standaloneSvg.ts'
+import {
+  cloneSvgWithStyles,
+  createSvgElement,
+  hasPreservedSpaces,
+  preserveSpaces,
+  type SvgAttributes,
+  toRgbColor,
+} from './standaloneSvg.ts'
 
 /** The viewport position of the image's top left corner. */
 interface Origin {
@@ -141,7 +148,7 @@ function drawBeforeMarker(element: Element, outer: CSSStyleDeclaration, origin: 
 
 let measureContext: CanvasRenderingContext2D | null | undefined
 
-/** One line of a text node, in viewport pixels. */
+/** One line of a text node, or its part between two tabs, in viewport pixels. */
 interface TextLine {
   readonly top: number
   readonly height: number
@@ -183,8 +190,9 @@ function splitAtLineBreaks(text: Text, whole: Word): Word[] {
   return pieces
 }
 
-function measureTextLines(text: Text, parent: Element): TextLine[] {
+function measureTextLines(text: Text, parent: Element, keepsSpaces: boolean): TextLine[] {
   const lines: TextLine[] = []
+  let end = 0
   const words = [...text.data.matchAll(/\S+/g)].flatMap(({ 0: word, index }) =>
     splitAtLineBreaks(text, { word, index }),
   )
@@ -194,11 +202,14 @@ function measureTextLines(text: Text, parent: Element): TextLine[] {
     const { left, right, top, height } = getElementRectInViewport(parent, first)
     const isComplete = others.length === 0
     const line = lines.at(-1)
-    if (line === undefined || Math.abs(line.top - top) >= 2) {
+    const gap = keepsSpaces ? text.data.slice(end, index) : ' '
+    end = index + word.length
+    // SVG has no tab stops, so the text after a tab gets its own position.
+    if (line === undefined || Math.abs(line.top - top) >= 2 || gap.includes('\t')) {
       lines.push({ left, right, top, height, words: word, isComplete })
       continue
     }
-    line.words += ` ${word}`
+    line.words += gap + word
     line.left = Math.min(line.left, left)
     line.right = Math.max(line.right, right)
     line.isComplete &&= isComplete
@@ -210,13 +221,14 @@ const unlessDefault = (value: string) => (value === 'normal' || value === 'none'
 
 /** Draws a text node line by line, at the positions that the browser computed. */
 function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origin: Origin): SVGElement[] {
-  const lines = measureTextLines(text, parent)
+  const keepsSpaces = hasPreservedSpaces(style)
+  const lines = measureTextLines(text, parent, keepsSpaces)
   if (lines.length === 0) return []
   measureContext ??= document.createElement('canvas').getContext('2d')
   if (measureContext == null) return []
   measureContext.font = `${style.fontWeight} ${style.fontSize} ${style.fontFamily}`
   const { fontBoundingBoxAscent: above, fontBoundingBoxDescent: below } = measureContext.measureText('x')
-  return lines.map(({ left, right, top, height, words, isComplete }) =>
+  const elements = lines.map(({ left, right, top, height, words, isComplete }) =>
     createSvgElement(
       'text',
       {
@@ -228,7 +240,7 @@ function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origi
         // Another SVG viewer may draw the text wider or narrower. Set the width explicitly, so that no gap appears
         // before the next piece of text. Do not set it for a single word: WebKit rounds the width up, which would hide
         // the space after the word.
-        textLength: isComplete && words.includes(' ') && !/\S {2}/.test(text.data) ? right - left : undefined,
+        textLength: isComplete && words.includes(' ') ? right - left : undefined,
         'font-weight': style.fontWeight,
         'font-style': unlessDefault(style.fontStyle),
         'letter-spacing': unlessDefault(style.letterSpacing),
@@ -237,4 +249,5 @@ function drawText(text: Text, parent: Element, style: CSSStyleDeclaration, origi
       words,
     ),
   )
+  return keepsSpaces ? elements.map(preserveSpaces) : elements
 }

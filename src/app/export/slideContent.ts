@@ -4,6 +4,7 @@ import { describeEntryNotation, toAnswerChoice } from '../../engine/lecture/ques
 import type { TextLayout } from '../../engine/lecture/screenTextLayout.ts'
 import { withChallengeDefaults, withTaskSettings } from '../../engine/lecture/task.ts'
 import { valueAtResultPath } from '../../engine/run/resultSnapshot.ts'
+import { expandTabs } from '../../engine/text/expandTabs.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import { findQuestionOfScreen } from '../lecture/activity/questionState.ts'
 import { findKeyStepOfScreen, findPartOfScreen } from '../lecture/lectureScreens.ts'
@@ -36,6 +37,7 @@ export async function readSlideContent(
   const body = part?.body
   const content = body && {
     ...body,
+    code: body.code && expandTabs(body.code),
     layout: part.layout,
     image: body.image && { ...body.image, ...(await convertImage(body.image.src)) },
   }
@@ -76,6 +78,7 @@ async function readTask(
       return typeof text === 'string' ? `${name} = ${text}` : []
     })
   const joinLines = (...lines: (string | undefined)[]) => lines.filter(Boolean).join('\n') || undefined
+  const joinCode = (...lines: (string | undefined)[]) => joinLines(...lines.map((line) => line && expandTabs(line)))
   return {
     paragraph: joinLines(body?.paragraph, how),
     list: [
@@ -83,12 +86,12 @@ async function readTask(
       ...goals.map(({ says }) => `*Goal*: ${says}`),
       ...settings.map(({ label }) => `*Setting to change*: ${label}`),
     ],
-    code: joinLines(body?.code, ...formatCode(scenario?.config)),
+    code: joinCode(body?.code, ...formatCode(scenario?.config)),
     answer: success === undefined ? undefined : 'next',
     answerText: {
       paragraph: `Solution: ${success}`,
       list: [],
-      code: joinLines(...formatCode(withTaskSettings({}, solution?.config))),
+      code: joinCode(...formatCode(withTaskSettings({}, solution?.config))),
     },
   }
 }

@@ -3,6 +3,17 @@ export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg'
 /** An attribute whose value is undefined is left out. */
 export type SvgAttributes = Readonly<Record<string, string | number | undefined>>
 
+const XML_NAMESPACE = 'http://www.w3.org/XML/1998/namespace'
+
+/** Keeps repeated spaces in a text element, which SVG would draw as one space. */
+export function preserveSpaces<Text extends Element>(text: Text): Text {
+  text.setAttributeNS(XML_NAMESPACE, 'xml:space', 'preserve')
+  return text
+}
+
+export const hasPreservedSpaces = ({ whiteSpace }: CSSStyleDeclaration): boolean =>
+  ['pre', 'pre-wrap', 'break-spaces'].includes(whiteSpace)
+
 export function createSvgElement(
   name: string,
   attributes: SvgAttributes,
@@ -79,6 +90,7 @@ export function cloneSvgWithStyles(element: Element, inherited: readonly string[
     const value = style.getPropertyValue(name)
     if (value !== '' && value !== defaultValue) copy.setAttribute(name.replace('-line', ''), toPortableValue(value))
   }
+  if (element instanceof SVGTextContentElement && hasPreservedSpaces(style)) preserveSpaces(copy)
   // Read the `transform` attribute first, because WebKit leaves it out of the computed style.
   const transform = element.getAttribute('transform') || style.transform
   if (element instanceof SVGGraphicsElement && transform !== 'none') copy.setAttribute('transform', transform)
