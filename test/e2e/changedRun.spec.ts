@@ -1,7 +1,7 @@
 import { common } from './locators/common.ts'
 import { actions } from './locators/manualActions.ts'
 import { outcome } from './locators/outcome.ts'
-import { lecture, speakerView } from './locators/presenting.ts'
+import { lecture, presenter, speakerView } from './locators/presenting.ts'
 import { expect, test, waitUntilReady } from './support/fixtures.ts'
 import { expectScreen, openLectureFile } from './support/lectures.ts'
 import { modelOf, plainNarration } from './support/model.ts'
@@ -57,13 +57,13 @@ test('after a crash, a lecture and its speaker view show no written text', async
 test('Esc closes the outcome’s dialog first, and only then discards the what-if', async ({ page }) => {
   await present(page, { scenario: 'chord-join-50', beats: [written('start', 'A'), written('end', 'B')] })
   await crashNode20(page)
-  await lecture.whatIf(page).click()
+  await presenter.whatIf(page).click()
   await page.keyboard.press('End')
   await outcome.openTable(page).click()
   await expect(page.getByRole('dialog')).toBeVisible()
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toBeHidden()
-  await expect(lecture.whatIfList(page)).toBeVisible()
+  await expect(presenter.whatIfList(page)).toBeVisible()
   await expect(outcome.openTable(page)).toBeVisible()
   await page.keyboard.press('Escape')
   await expectScreen(page, 'Written headline A')

@@ -2,6 +2,8 @@
 import { withKinds } from '../../../../src/loading/screenKinds.ts'
 import '../../../support/loadApp.ts'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { addStroke, readStrokes } from '../../../../src/app/ink/inkStorage.ts'
+import { nameLectureDocument, nameLectureScreen } from '../../../../src/app/ink/screenNames.ts'
 import { changeKindWithNotice } from '../../../../src/app/lecture/editor/changeKind.ts'
 import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
 import { editDraft, editKeyStep, startDraft, useLectureEditor } from '../../../../src/app/lecture/editor/editorStore.ts'
@@ -99,6 +101,16 @@ test('a change of the kind keeps the headline and the body, and stores no field 
   editDraft((draft) => changeKindOfDraftKeyStep(draft, id('T'), 'plain'))
   const [, show] = await reload()
   expect(show.beats[2]).toEqual(screen('T', { kind: 'plain', body: { paragraph: 'Why?' }, notes: 'Ask first.' }))
+})
+
+test('a screen keeps its ink when the user types in its headline', () => {
+  const locate = () => ({
+    document: nameLectureDocument(editor().draft),
+    screen: nameLectureScreen(draftToLecture(editor().draft), { section: 0, stop: 1, keyStep: 0 }),
+  })
+  addStroke(locate(), { points: [[1, 2, 0.5]], window: { width: 10, height: 10 }, anchors: [] })
+  expect(editKeyStep(id('A1'), { claim: 'Edited' }, 'headline')).toBe(true)
+  expect(readStrokes(locate())).toHaveLength(1)
 })
 
 describe('switching a kind and back', () => {
