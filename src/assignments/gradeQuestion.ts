@@ -1,5 +1,5 @@
 import type { Question, QuestionChoice } from '../engine/lecture/lectureKeyStep.ts'
-import { describeCorrectEntry, type QuestionEntry } from '../engine/lecture/questionEntry.ts'
+import { describeCorrectEntry, listAcceptedTexts, type QuestionEntry } from '../engine/lecture/questionEntry.ts'
 import { quoteUserInput } from '../engine/text/parsedInput.ts'
 import { formatOwnEntryValue, isOwnEntryCorrect, parseOwnEntry } from '../problems/ownEntry.ts'
 import { isCorrectSelection, listAnswerTexts, listChosenChoices, listUnknownChoiceTexts } from './choices.ts'
@@ -65,12 +65,18 @@ function gradeEntry(headline: string, entry: QuestionEntry, typed: string): Answ
   const correct = describeCorrectEntry(entry)
   const parsed = parseOwnEntry(headline, entry, typed)
   const isCorrect = parsed.ok ? isOwnEntryCorrect(entry, parsed.value) : undefined
-  const solution = correct && `The correct answer is ${entry.kind === 'text' ? `“${correct}”` : correct}`
+  const accepted = entry.kind === 'text' && listAcceptedTexts(entry.correct).map((one) => `“${one}”`)
+  const solution = correct && `The correct answer is ${accepted ? accepted.join(' or ') : correct}`
   if (!parsed.ok || isCorrect === undefined) {
-    const reason = parsed.ok
-      ? joinSentences('The teacher marks this answer.', correct && `Model answer: ${correct}`, entry.explanation)
-      : joinSentences('Your entry cannot be read.', solution && `${solution}.`, entry.explanation)
-    return { share: 0, undecided: true, answer: text, reason }
+    const reason = !parsed.ok
+      ? joinSentences(
+          `Your entry ${parsed.readings ? 'has two readings' : 'cannot be read'}.`,
+          solution && `${solution}.`,
+        )
+      : accepted && solution
+        ? `Your entry matches no accepted answer. ${solution}.`
+        : joinSentences('The teacher marks this answer.', correct && `Model answer: ${correct}`)
+    return { share: 0, undecided: true, answer: text, reason: joinSentences(reason, entry.explanation) }
   }
   return {
     share: Number(isCorrect),

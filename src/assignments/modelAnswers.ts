@@ -1,5 +1,6 @@
 import { HAND_IN_SCHEMA_VERSION, type HandIn, type ItemAnswer, type TaskAnswer } from '../engine/lecture/handIn.ts'
 import type { LectureDocument } from '../engine/lecture/lecture.ts'
+import { withoutAmbiguousPoint } from '../engine/lecture/questionEntry.ts'
 import { applyTaskSolution } from '../engine/lecture/task.ts'
 import { formatErrorSentences } from '../engine/scenario/createExpectedGotError.ts'
 import type { ScenarioAction } from '../engine/scenario/scenario.ts'
@@ -27,7 +28,7 @@ export async function createModelHandIn(
         return createModelTaskAnswer(await loadTaskSetup(item, options))
       case 'problem': {
         const { seed, parts } = (await loadProblemGenerator(item))(getSeedOfProblem(assignment.id, item, student))
-        return { seed, entries: parts.map(({ expected }) => formatStudentAnswer(expected)) }
+        return { seed, entries: parts.map(({ expected }) => withoutAmbiguousPoint(formatStudentAnswer(expected))) }
       }
     }
   }

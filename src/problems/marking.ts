@@ -1,4 +1,5 @@
-import { parseStudentAnswer, toSortedSet } from './parseEntry.ts'
+import { toSortedSet } from './entryGrammar.ts'
+import { parseStudentAnswer } from './parseEntry.ts'
 import {
   type PracticeProblem,
   type ProblemPart,
@@ -23,14 +24,13 @@ interface ProblemMarks {
 /** Reads the entries of all parts. An empty or unreadable entry has no value. */
 export const parseStudentAnswers = (
   { parts }: PracticeProblem,
-  entries: readonly string[] = [],
+  entries: readonly (string | undefined)[] = [],
 ): SubmittedProblemAnswers =>
   parts.map((part, index) => {
     const parsed = parseStudentAnswer(part, entries[index] ?? '')
     return parsed.ok ? parsed.value : undefined
   })
 
-/** Writes a value in a form that `parseStudentAnswer` reads. */
 export function formatStudentAnswer(value: ProblemPartValue): string {
   return typeof value === 'object' ? value.join(', ') || 'none' : String(value)
 }

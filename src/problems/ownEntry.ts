@@ -7,57 +7,59 @@ import {
   listAcceptedTexts,
   type QuestionEntry,
 } from '../engine/lecture/questionEntry.ts'
-import { invalidInputResult, type ParsedInput } from '../engine/text/parsedInput.ts'
+import { invalidInputResult } from '../engine/text/parsedInput.ts'
 import { normalizePastedText } from '../engine/text/pastedNumber.ts'
+import { isContentWord } from './entryWords.ts'
 import { isExpectedValue } from './marking.ts'
-import { MAX_ENTRY_LENGTH, parseStudentAnswer } from './parseEntry.ts'
+import { MAX_ENTRY_LENGTH, type ParsedEntry, parseStudentAnswer } from './parseEntry.ts'
 import type { ProblemPartValue } from './problem.ts'
+import { MEASURING_UNITS, type Quantity } from './quantity.ts'
+import { normalizeShortText, toComparableText } from './shortText.ts'
 
-/** An own question does not say what its numbers name, so the usual nouns of the course may precede them. */
-const NAMES = ['node', 'N', 'key', 'K', 'ID', 'server', 'S', 'peer', 'process', 'P', 'replica', 'term', 'index']
-/** Finds the noun that a headline asks to count, as in "How many hops". */
-const COUNTED_NOUN = /\b(?:how many|number of) (\p{L}+)/iu
-/** Matches the reader's advice, which names the nouns of a practice problem. */
-const NOTATION_ADVICE = /Enter (?:one (?:\S+ )?number|the number of|(?:\S+ )?numbers separated).*$/
-
-const normalizeText = (text: string): string =>
-  normalizePastedText(text)
-    .toLowerCase()
-    .replace(/[‘’]/g, "'")
-    .replace(/[‐-―]/g, '-')
-    .replace(/\s+/g, ' ')
-    .trim()
-    .replace(/(?<=.)\.$/, '')
+const NODE_NAMES = ['node', 'N', 'server', 'S', 'peer', 'process', 'P', 'replica']
+const KEY_NAMES = ['key', 'K']
+/** Finds the nouns that a headline asks to count, as in "How many hops" and "How many map tasks". */
+const COUNTED_NOUNS = /\b(?:how many|number of) ((?:\p{L}+ )??\p{L}+s\b|\p{L}+)/u
+/** Finds the noun that a headline asks to name, as in "Which datanode". */
+const ASKED_NOUN = /\bwhich (?:of the )?(\p{L}+)/u
 
 /** A short unit such as "ms" is a symbol, not a plural. */
 const toSingular = (noun: string): string => noun.replace(/(?<=\p{L}{3})s$/u, '')
 
-function parseNumber(label: string, unit: string | undefined, text: string): ParsedInput<ProblemPartValue> {
-  const noun = unit?.trim() || COUNTED_NOUN.exec(label)?.[1]
-  const input = { kind: 'number', hasDecimals: true, ...(noun && { units: [toSingular(noun), noun] }) } as const
-  const parsed = parseStudentAnswer({ label, input }, text)
-  if (parsed.ok) return parsed
-  // The reader knows only units that are words, which "MB/s" is not.
-  const typed = text.trim()
-  const number = noun && typed.endsWith(noun) ? typed.slice(0, -noun.length) : text
-  const other = parseStudentAnswer({ label, input: noun ? input : { ...input, names: NAMES } }, number)
-  return other.ok ? other : parsed
+function listUnits(unit: string): string[] {
+  const spellings = [unit, toSingular(unit)]
+  const isSameUnit = (known: readonly string[]) => known.some((one) => spellings.includes(one))
+  return [...spellings, ...(MEASURING_UNITS.find(isSameUnit) ?? [])]
+}
+
+/** An own question does not say what its numbers mean, so its unit and its headline supply the nouns. */
+function findQuantity(headline: string, entry: QuestionEntry): Quantity {
+  const question = headline.toLowerCase()
+  if (entry.kind === 'number') {
+    const unit = normalizePastedText(entry.unit ?? '').trim()
+    const counted = COUNTED_NOUNS.exec(question)?.[1]?.split(' ').filter(isContentWord) ?? []
+    const units = (unit ? [unit] : counted).flatMap(listUnits)
+    if (units.length > 0) return { headline, units }
+  }
+  const asked = [ASKED_NOUN.exec(question)?.[1] ?? ''].filter(isContentWord).map(toSingular)
+  const isAsked = (names: readonly string[]) => asked.some((noun) => names.includes(noun))
+  const names = [...(isAsked(KEY_NAMES) ? [] : NODE_NAMES), ...(isAsked(NODE_NAMES) ? [] : KEY_NAMES)]
+  // A list may start with a plural, as in "fingers 14, 14, 21".
+  const labels = entry.kind === 'number' ? [] : question.match(/\p{L}{3,}s\b/gu)?.filter(isContentWord)
+  return { headline, names: [...asked, ...names, 'ID', 'term', 'index'], labels }
 }
 
 /** Reads an entry without its correct answer, so the students' copy and the grader read the same value. */
-export function parseOwnEntry(headline: string, entry: QuestionEntry, text: string): ParsedInput<ProblemPartValue> {
-  if (entry.kind === 'written') return { ok: true, value: text.trim() }
-  if (entry.kind === 'text')
+export function parseOwnEntry(headline: string, entry: QuestionEntry, text: string): ParsedEntry {
+  const { kind } = entry
+  if (kind === 'written') return { ok: true, value: text.trim() }
+  if (kind === 'text')
     return text.length > MAX_ENTRY_LENGTH
       ? invalidInputResult(`Too long: the limit is ${MAX_ENTRY_LENGTH} characters.`)
-      : { ok: true, value: normalizeText(text) }
-  const parsed =
-    entry.kind === 'number'
-      ? parseNumber(headline, entry.unit, text)
-      : parseStudentAnswer({ label: headline, input: { kind: entry.kind, names: NAMES } }, text)
-  return parsed.ok
-    ? parsed
-    : invalidInputResult(parsed.error.replace(NOTATION_ADVICE, () => describeEntryNotation(entry)))
+      : { ok: true, value: normalizeShortText(text) }
+  const advice = describeEntryNotation(entry)
+  const input = { kind, ...findQuantity(headline, entry), hasDecimals: kind === 'number', advice }
+  return parseStudentAnswer({ label: '', input }, text)
 }
 
 /** Writes a value of `parseOwnEntry`, so that all spellings of one answer have the same text. */
@@ -66,7 +68,10 @@ export function formatOwnEntryValue(entry: QuestionEntry, value: ProblemPartValu
   return typeof value === 'string' ? value : formatNumberList(value)
 }
 
-/** Returns undefined if only the teacher can tell: the answer is written, or the entry has no correct answer. */
+/**
+ * Returns undefined if only the teacher can tell: the answer is written, the entry has no correct answer, or a short
+ * text matches no accepted answer and may be a synonym.
+ */
 export function isOwnEntryCorrect(entry: QuestionEntry, value: ProblemPartValue): boolean | undefined {
   if (entry.correct === undefined || entry.correct === null) return undefined
   switch (entry.kind) {
@@ -80,8 +85,8 @@ export function isOwnEntryCorrect(entry: QuestionEntry, value: ProblemPartValue)
     case 'set':
       return isExpectedValue({ input: { kind: entry.kind }, expected: entry.correct }, value)
     case 'text': {
-      const accepted = listAcceptedTexts(entry.correct)
-      return accepted.length === 0 ? undefined : accepted.some((text) => normalizeText(text) === value)
+      const accepted = listAcceptedTexts(entry.correct).map(toComparableText)
+      return accepted.includes(toComparableText(String(value))) || undefined
     }
     case 'written':
       return undefined

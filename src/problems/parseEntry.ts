@@ -1,159 +1,108 @@
-import { compareNumbers, distinctItems } from '../engine/text/collections.ts'
+import { distinctItems } from '../engine/text/collections.ts'
 import { invalidInputResult, type ParsedInput, quoteUserInput } from '../engine/text/parsedInput.ts'
-import { parsePastedIntegers } from '../engine/text/pastedList.ts'
-import { normalizePastedText, parsePastedNumber } from '../engine/text/pastedNumber.ts'
+import { normalizePastedText } from '../engine/text/pastedNumber.ts'
 import { formatCount, formatWithSeparators } from '../engine/text/plural.ts'
+import { readEntry } from './entryGrammar.ts'
+import { findLastAmbiguousNumber, type NumberNotation, replaceAmbiguousNumber } from './entryNumbers.ts'
 import { EntryWords } from './entryWords.ts'
 import type { NumericPartInput, ProblemPart, ProblemPartValue } from './problem.ts'
+import { isUnitSymbol } from './quantity.ts'
 
-type ParsedPartValue = ParsedInput<ProblemPartValue>
+/** One meaning of an ambiguous separator. */
+export interface EntryReading {
+  /** The ambiguous digits in a spelling that has only this meaning. */
+  readonly label: string
+  /** The whole entry with that spelling. */
+  readonly text: string
+}
 
-/** No right entry comes near this length, and the patterns below are slow on very long text. */
+/** An entry with an ambiguous separator is unreadable, and has the `readings` from which the student can choose. */
+export type ParsedEntry = ParsedInput<ProblemPartValue> & { readonly readings?: readonly EntryReading[] }
+
+/** No right entry comes near this length, and the grammar's patterns are slow on very long text. */
 export const MAX_ENTRY_LENGTH = 500
 
-/** Matches the equals sign of "R = 4", but not of the path "N8 => N42" or of "R >= 4". */
-const EQUALS_SIGN = /(?<![<>!=]):?=(?![=>])|≈/
-const ARROW = /[→⟶⇒➔➜]|[-–—=]+\s*>/g
-const END_OF_LABEL = /:|\b(?:is|are)\b/
-const CALCULATION =
-  /[\d)][\p{L} ]*[-+*×·/÷^%][\p{L} (]*\d|\d[\p{L} ]*x ?\d|\b[a-z] ?[-+] ?\w|\b(?:mod|max|min|ceil|floor)\b/u
-const UNROUNDED_NUMBER = /^(\d+\.\d+) ?(%?)$/
-/** Matches a calculation that leads on to something else, as in "25 + 1 → 27". */
-const CONTINUED_CALCULATION = /[→⟶⇒➔➜>:]|, /
 /** Matches a key-value pair, such as "(e, 16)". */
 const KEY_VALUE_PAIR = /[(<⟨[]\s*['"]?(\p{L}+)['"]?\s*[,:]\s*(\d+)\s*[)>⟩\]]/gu
-const ENCLOSED = /^[([{<⟨"'“]([^()[\]]*)[)\]}>⟩"'”]$/
-/** Splits "node 15" or "28 MB" into the words before the number, the number, and the words after it. */
-const WORDS_AND_NUMBER =
-  /^([\p{L} #~]*(?:(?<=\p{L})[-_.] ?)?)(0x[\da-f]+|[-+]?(?:(?<!\p{L})[.,])?\d(?:.*\d)?)([\p{L} %()]*)$/u
-/** Matches "3-5", "up to 5" and "(3, 5]". */
-const RANGE = /\d\s*[-–]\s*\p{L}*\d|\b(?:from|to|least|most)\b|^\(.*\]$|^\[.*\)$/u
-const NUMBER_WORDS = 'zero one two three four five six seven eight nine ten eleven twelve'.split(' ')
-const ITEM_RANGE = { min: 0, max: Number.MAX_SAFE_INTEGER }
+/**
+ * Match the part of a list that could also be one number, such as "1,536" or "1 536". In "1,12,123", the first comma
+ * shows what the others mean, but nobody writes an item as "024".
+ */
+const GROUPED_DIGITS = [
+  /(?<![\d\p{L}]|\d,)[1-9]\d{0,2}(?:,\d{3})+(?!,?\d)/u,
+  /(?<![\d\p{L}]|\d )[1-9]\d{0,2}(?: \d{3})+(?! ?\d)/u,
+  /(?<![\d\p{L}])[1-9]\d{0,2}[, ]0\d\d(?!\d)/u,
+]
 
-const accept = (value: ProblemPartValue): ParsedPartValue => ({ ok: true, value })
+const normalize = (text: string): string => normalizePastedText(text).replace(/\s+/g, ' ').trim()
 
-export const toSortedSet = (values: readonly number[]): number[] => distinctItems(values).sort(compareNumbers)
+function listNotations({ kind, hasDecimals = false, significantDigits, names }: NumericPartInput): NumberNotation[] {
+  // A percentage is below 1,000, and "12,123" where a node is asked for names two nodes.
+  const hasThousands = kind === 'number' && significantDigits === undefined && (hasDecimals || names === undefined)
+  const separators = hasThousands ? ([',', '.'] as const) : [undefined]
+  return separators.map((thousands) => ({ thousands, hasDecimalComma: hasDecimals }))
+}
+
+const askWhichIsMeant = (digits: string, readings: readonly EntryReading[]): ParsedEntry => ({
+  ok: false,
+  error: `${quoteUserInput(digits)} is ambiguous. Do you mean ${readings.map(({ label }) => `“${label}”`).join(' or ')}?`,
+  readings,
+})
 
 /**
- * Reads a student's entry. Only the value counts, so "49", "N49", "successor: 49" and "41 + 8 = 49" are the same answer.
- * A unit or label that does not belong to the part makes the entry unreadable.
+ * Reads a student's entry if it has exactly one reading. Only the value counts, so "49", "N49", "successor: 49" and
+ * "41 + 8 = 49" are the same answer. The reading never depends on the correct answer.
  */
-export function parseStudentAnswer(
-  { label, input }: Pick<ProblemPart, 'label' | 'input'>,
-  text: string,
-): ParsedPartValue {
+export function parseStudentAnswer({ label, input }: Pick<ProblemPart, 'label' | 'input'>, text: string): ParsedEntry {
   if (text.length > MAX_ENTRY_LENGTH)
     return invalidInputResult(
       `Too long: ${formatWithSeparators(text.length)} characters, but the limit is ${MAX_ENTRY_LENGTH}.`,
     )
-  const normalize = (typed: string) => normalizePastedText(typed).trim().toLowerCase()
+  const typed = normalize(text)
   if (input.kind === 'choice') {
-    const option = input.options.find((candidate) => normalize(candidate) === normalize(text))
-    return option === undefined ? invalidInputResult('Choose an answer.') : accept(option)
+    const value = input.options.find((option) => normalize(option).toLowerCase() === typed.toLowerCase())
+    return value === undefined ? invalidInputResult('Choose an answer.') : { ok: true, value }
   }
+  const ambiguity = input.kind === 'number' ? undefined : findAmbiguityInList(typed)
+  if (ambiguity) return ambiguity
   const words = new EntryWords(label, input)
-  const entry = normalize(text)
-    .replace(/\s+/g, ' ')
-    .replace(/[.,;!]$/, '')
-    // The smallest value that satisfies "R ≥ 5" is 5.
-    .replace(/≥|>=/, (sign) => (words.isInLabel('smallest') ? '=' : sign))
-    .replace(KEY_VALUE_PAIR, (pair, key: string, value: string) => (words.isInLabel(key) ? ` ${value} ` : pair))
-  const parsed = parseEquation(entry, words, (side) => {
-    // In a list, an arrow separates items. Before one number, it ends a label, as in "key 14 → node 21".
-    const [first = '', ...rest] = (input.kind === 'number' ? side.replace(ARROW, ':') : side).split(END_OF_LABEL)
-    if (rest.length > 1) return invalidInputResult(describeNotation(input))
-    if (rest.length > 0 && !words.isLabel(first)) return refuseWords(first, input)
-    const value = (rest[0] ?? first).trim()
-    return input.kind === 'number' ? parseNumber(value, input, words) : parseList(value, input, words)
-  })
-  return parsed.ok ? parsed : invalidInputResult(restoreCaseOfQuotation(parsed.error, text))
+  const copiedLabel = `${normalize(label).toLowerCase()}:`
+  const entry = typed
+    .toLowerCase()
+    .slice(typed.toLowerCase().startsWith(copiedLabel) ? copiedLabel.length : 0)
+    // "3!" could be a factorial.
+    .replace(/[.,;]$|(?<![\d)])!$/, '')
+    .replace(KEY_VALUE_PAIR, (pair, key: string, value: string) => (words.isKey(key) ? value : pair))
+  const results = listNotations(input).map((notation) => readEntry(entry, { input, words, notation }))
+  const readable = results.filter((result) => result.ok)
+  const [parsed = results[0] as ParsedEntry] = readable
+  if (!parsed.ok) return invalidInputResult(restoreCaseOfQuotation(parsed.error, typed))
+  if (distinctItems(readable.map(({ value }) => String(value))).length === 1) return parsed
+  const digits = findLastAmbiguousNumber(typed.toLowerCase()) ?? typed
+  const spellings = [digits.replace(/[.,]/, ''), `${digits.replace(',', '.')}0`]
+  return askWhichIsMeant(
+    digits,
+    spellings.map((spelling) => ({ label: spelling, text: replaceAmbiguousNumber(typed, digits, spelling) })),
+  )
 }
 
-/** The parser works on lowercase text, but an error must quote the text as the student typed it. */
+function findAmbiguityInList(typed: string): ParsedEntry | undefined {
+  const match = GROUPED_DIGITS.map((pattern) => pattern.exec(typed)).find(Boolean)
+  if (!match) return undefined
+  const { 0: digits, index } = match
+  const spellings = ['', ', '].map((separator) => digits.replace(/\D/g, separator))
+  return askWhichIsMeant(
+    digits,
+    spellings.map((label) => ({ label, text: typed.slice(0, index) + label + typed.slice(index + digits.length) })),
+  )
+}
+
+/** The grammar works on lowercase text, but an error must quote the text as the student typed it. */
 const restoreCaseOfQuotation = (error: string, typed: string): string =>
   error.replace(/(?<=^“)[^”]+/, (quoted) => {
     const start = typed.toLowerCase().indexOf(quoted)
     return start < 0 ? quoted : typed.slice(start, start + quoted.length)
   })
-
-/** Whether the text is the value before rounding, or the fraction of a percentage, as in "0.991 = 99.1%". */
-function isUnroundedValue(text: string, value: number): boolean {
-  const [, digits, percent] = UNROUNDED_NUMBER.exec(text) ?? []
-  return (percent ? [1] : [1, 100]).some((factor) => Math.abs(Number(digits) * factor - value) < 1)
-}
-
-/** Reads the one side of an equation that is a value. Each other side must be a calculation or a label of the part. */
-function parseEquation(entry: string, words: EntryWords, parse: (side: string) => ParsedPartValue): ParsedPartValue {
-  const sides = entry.split(EQUALS_SIGN).map((text) => ({ text: text.trim(), parsed: parse(text) }))
-  const last = sides.at(-1) as (typeof sides)[number]
-  const endsInCalculation =
-    !last.parsed.ok && CALCULATION.test(last.text) && !CONTINUED_CALCULATION.test(last.text.replace(/\(.*\)/, ''))
-  const result = endsInCalculation ? (sides.find(({ parsed }) => parsed.ok) ?? last) : last
-  if (!result.parsed.ok) return result.parsed
-  const value = String(result.parsed.value)
-  const isWorking = (text: string) =>
-    CALCULATION.test(text) || isUnroundedValue(text, Number(value)) || words.isLabel(text)
-  const misfit = sides.find(({ text, parsed }) => !(parsed.ok && String(parsed.value) === value) && !isWorking(text))
-  return misfit
-    ? invalidInputResult(`${quoteUserInput(misfit.text)} does not fit here. Enter only the result.`)
-    : result.parsed
-}
-
-/** Says what to type, such as "Enter the number of CPUs." */
-function describeNotation({ kind, names: [name] = [], units: [unit] = [] }: NumericPartInput): string {
-  if (kind !== 'number')
-    return `Enter ${name ? `${name} numbers` : 'numbers'} separated by commas${kind === 'set' ? ', or “none”' : ''}.`
-  if (unit !== undefined) return isUnitSymbol(unit) ? `Enter one number, in ${unit}.` : `Enter the number of ${unit}s.`
-  return name ? `Enter one ${name} number.` : 'Enter one number.'
-}
-
-const refuseWords = (text: string, input: NumericPartInput): ParsedPartValue =>
-  invalidInputResult(`${quoteUserInput(text.trim())} does not fit here. ${describeNotation(input)}`)
-
-function parseNumber(text: string, input: NumericPartInput, words: EntryWords): ParsedPartValue {
-  if (words.meansNone(text) && (input.units || words.isInLabel('none'))) return accept(0)
-  const entry = text
-    .replace(ENCLOSED, '$1')
-    // A calculation may follow its result, as in "1620 (3 × 540)".
-    .replace(/ \((.*)\)$/, (remark, inner: string) => (CALCULATION.test(inner) ? '' : remark))
-    .replace(/^\p{L}+\b/u, (word) => (NUMBER_WORDS.includes(word) ? String(NUMBER_WORDS.indexOf(word)) : word))
-    .trim()
-  const [, before = '', digits = '', after = ''] = WORDS_AND_NUMBER.exec(entry) ?? []
-  const parsed = parsePastedNumber(digits)
-  if (!parsed.ok || (input.names && parsed.value < 0))
-    return invalidInputResult(
-      CALCULATION.test(entry) ? 'Enter the result of the calculation.' : describeNotation(input),
-    )
-  if (!words.canPrecedeNumber(before)) return refuseWords(before, input)
-  if (!words.canFollowNumber(after)) return refuseWords(after, input)
-  // Unless the part asks for decimals, "4,9" may be two numbers, and "1.620" may be 1620.
-  const isAmbiguous = /^\d+,(?!\d{3}\b)\d+$|^[1-9]\d{0,2}\.\d{3}$/.test(digits) && !input.hasDecimals
-  return isAmbiguous ? invalidInputResult(`${quoteUserInput(digits)} is ambiguous. Enter one whole number.`) : parsed
-}
-
-function parseList(text: string, input: NumericPartInput, words: EntryWords): ParsedPartValue {
-  if (words.meansNone(text) || /^(?:∅|ø|[-–—]|\{\s*\}|\[\s*\]|\(\s*\))$/.test(text)) return accept([])
-  // "3-5" could mean a range in a set, and "3 to 5" anywhere but in a path, which is a list of named things.
-  const isPath = input.kind === 'list' && input.names !== undefined
-  if ((input.kind === 'set' && RANGE.test(text)) || (!isPath && /\d to /.test(text)))
-    return invalidInputResult('Write out every number, separated by commas.')
-  const [, before = '', items = ''] = /^([\p{L} ]*)(.*)$/u.exec(text) ?? []
-  if (!/\d/.test(items)) return invalidInputResult(describeNotation(input))
-  if (!words.canPrecedeNumber(before)) return refuseWords(before, input)
-  const numbers = items
-    .replace(/(?<!\p{L})(\p{L}+)[ _#]*(?=\d|\p{L}+ ?\d)/gu, (whole, word: string) => (words.isName(word) ? ' ' : whole))
-    .replaceAll('#', ' ')
-    .replace(ARROW, ',')
-    .replace(/\b(?:then|to|and)\b|(?<=\d)\s*[-–](?=\s*\d)/g, ',')
-  const [unknown] = /[\p{L}\d]*\p{L}[\p{L}\d]*/u.exec(numbers.replace(/\b0x[\da-f]+\b/g, '')) ?? []
-  if (unknown !== undefined) return refuseWords(unknown, input)
-  // The items are small numbers, so a comma never separates thousands.
-  const parsed = parsePastedIntegers(numbers.replaceAll(',', ', '), ITEM_RANGE)
-  return parsed.ok && input.kind === 'set' ? accept(toSortedSet(parsed.value)) : parsed
-}
-
-const isUnitSymbol = (unit: string): boolean => unit === '%' || unit === 'MB'
 
 /** Writes a value with its noun or unit, such as "node 15" or "28 MB", to show the student how an entry was read. */
 export function formatValueWithUnit({ input }: Pick<ProblemPart, 'input'>, value: ProblemPartValue): string {

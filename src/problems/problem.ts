@@ -10,9 +10,15 @@ export type SubmittedProblemAnswers = readonly (ProblemPartValue | undefined)[]
 /** In a `list` the order matters, and in a `set` it does not. */
 export interface NumericPartInput extends Quantity {
   readonly kind: 'number' | 'list' | 'set'
-  /** Whether the number may have decimal places. A comma or point in it is then a decimal mark. */
+  /** Whether the number may have decimal places. A comma in it can then be a decimal mark. */
   readonly hasDecimals?: boolean
   readonly significantDigits?: number
+  /** Whether "none" means 0, although the number counts nothing. */
+  readonly canBeNone?: boolean
+  /** Whether the list is a path, so that "3 to 5" and "3-5" are no ranges. */
+  readonly isPath?: boolean
+  /** Says what to type, if the first of `names` or `units` does not. */
+  readonly advice?: string
 }
 
 /** How the student answers a part. */
@@ -98,6 +104,11 @@ export interface PracticeProblem {
   /** The heading of the list of parts, such as "Finger table of node 42". */
   readonly partsTitle: string
   readonly parts: readonly ProblemPart[]
+  /**
+   * For a version of an own problem that asked other parts, returns the position that each current part had in it, or
+   * -1 if the part was not asked. Returns undefined for a seed with other values.
+   */
+  readonly findEarlierPositions?: (seed: number) => readonly number[] | undefined
   /**
    * Draws the given values. With `submitted`, which has the student's value for each part, it also draws the solution
    * and the wrong values. Without it, a figure may draw the `draft` that the student is typing.

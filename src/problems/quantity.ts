@@ -6,7 +6,34 @@ export interface Quantity {
   readonly units?: readonly string[]
   /** Further words that may label the whole entry, as in "successor: 15". The words of the part's label always may. */
   readonly labels?: readonly string[]
+  /** The headline of a teacher's own question. Its nouns and numbers may be in a label, but not next to the number. */
+  readonly headline?: string
 }
+
+/** The spellings of each unit of size and time, and of each word that multiplies a number. */
+export const MEASURING_UNITS: readonly (readonly string[])[] = [
+  ['bit'],
+  ['B', 'byte'],
+  ['KB', 'kilobyte'],
+  ['MB', 'megabyte'],
+  ['GB', 'gigabyte'],
+  ['TB', 'terabyte'],
+  ['KiB', 'kibibyte'],
+  ['MiB', 'mebibyte'],
+  ['GiB', 'gibibyte'],
+  ['ms', 'msec', 'millisecond'],
+  ['s', 'sec', 'second'],
+  ['min', 'minute'],
+  ['h', 'hour'],
+  ['day'],
+  ['%', 'percent'],
+  ['hundred'],
+  ['thousand'],
+  ['million'],
+  ['billion'],
+]
+
+export const isUnitSymbol = (unit: string): boolean => unit === '%' || unit === 'MB'
 
 export const MEGABYTES: Quantity = { units: ['MB', 'MiB', 'M', 'megabyte', 'mebibyte', 'MByte'], labels: ['size'] }
 

@@ -7,6 +7,7 @@ import { formatValueWithUnit, parseStudentAnswer } from '../../problems/parseEnt
 import type { PracticeProblem, ProblemPart } from '../../problems/problem.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import styles from './Answer.module.css'
+import { EntryReadings } from './EntryReadings.tsx'
 import { ProblemText } from './ProblemText.tsx'
 
 const LIST_HINTS = {
@@ -179,6 +180,7 @@ function PartField({ part, text, wasRefused, allowsEmptyEntry, mark, hintId, isL
       <p id={`${id}-status`} className={styles.reading} aria-live="polite" data-reading>
         {status}
       </p>
+      <EntryReadings readings={parsed.readings} fieldId={id} onChoose={onChange} />
       {isList && isLastOfKind && (
         <p id={hintId} className={styles.hint}>
           {LIST_HINTS[input.kind]}

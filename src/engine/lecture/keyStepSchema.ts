@@ -120,7 +120,7 @@ const entry = v.variant('kind', [
   entryOfKind('set', 'Whole numbers in any order.', { correct: correctNumbers }),
   entryOfKind('text', 'A word or a short phrase.', {
     correct: correctField(
-      'The accepted answers. Letter case does not matter.',
+      'The accepted answers. Letter case, spaces and quotation marks do not matter.',
       limitedListSchema(textSchema(limits.choice), limits.entryItems, 'answers'),
     ),
   }),

@@ -29,8 +29,16 @@ export const formatNumberWithUnit = (value: number, unit = ''): string =>
 
 export const formatNumberList = (values: readonly number[]): string => values.join(', ') || 'none'
 
+/** Adds a zero to a number such as 1.125, because its point could otherwise separate thousands. */
+export const withoutAmbiguousPoint = (text: string): string => text.replace(/^-?[1-9]\d{0,2}\.\d{3}(?![\de])/, '$&0')
+
 /** Returns a correct answer as a student would type it, or undefined if the entry has none. */
 export function formatModelEntry(entry: QuestionEntry): string | undefined {
+  const text = formatCorrectValue(entry)
+  return text && entry.kind === 'number' ? withoutAmbiguousPoint(text) : text
+}
+
+function formatCorrectValue(entry: QuestionEntry): string | undefined {
   if (entry.correct === undefined || entry.correct === null) return undefined
   switch (entry.kind) {
     case 'number':
@@ -52,7 +60,7 @@ export const lacksCorrectAnswer = (entry: QuestionEntry): boolean =>
 /** Describes all correct answers, such as "5 hops (± 0.5)". Returns "" if the entry has none. */
 export function describeCorrectEntry(entry: QuestionEntry): string {
   if (entry.kind === 'text') return listAcceptedTexts(entry.correct).join(' or ')
-  const model = formatModelEntry(entry) ?? ''
+  const model = formatCorrectValue(entry) ?? ''
   return model && entry.kind === 'number' && entry.tolerance ? `${model} (± ${entry.tolerance})` : model
 }
 

@@ -88,7 +88,7 @@ function solve(task: LookupPathQuestion, hasOwnValues: boolean): SolvedProblem {
     },
     {
       label: `Path from node ${from} to the owner`,
-      input: { kind: 'list', ...CHORD_NODE },
+      input: { kind: 'list', ...CHORD_NODE, isPath: true },
       expected: path,
       explanation: hasHops
         ? `The path is ${pathText}. ${explainLookupHop(task, path.at(-2) as DhtId, owner)}`

@@ -143,6 +143,7 @@ function solve(given: PaxosGiven): SolvedProblem {
       input: {
         kind: 'number',
         names: ['ballot', 'proposal', 'round', 'b', 'n'],
+        canBeNone: true,
         hasDecimals: !Number.isInteger(highestBallot),
       },
       expected: highestBallot,

@@ -91,7 +91,7 @@ function solve(given: RaftLogsGiven): SolvedProblem {
   if (leader !== null)
     parts.push({
       label: `Highest index that ${leader} can commit in term ${term} (0 if none)`,
-      input: createNumberInput(LOG_INDEX),
+      input: { ...createNumberInput(LOG_INDEX), canBeNone: true },
       expected: commitIndex,
       explanation: commitReason,
       diagnose: createKnownMistakeExplainer([

@@ -13,5 +13,6 @@ export const questionEditor = {
 export const ownQuestion = {
   entry: byRole('textbox', /^Answer (with|in) /),
   reading: (scope: Scope, value: string) => byText(`Read as ${value}`)(scope),
+  meaning: (scope: Scope, spelling: string) => button(`I mean ${spelling}`)(scope),
   unreadable: /Unreadable entry$/,
 }

@@ -10,6 +10,8 @@ test.each([
   [{ id: 'hops', choice: '4.6 hops' }, [true]],
   [{ id: 'hops', choice: '10' }, [false]],
   [{ id: 'hops', choice: 'A choice of an earlier version' }, []],
+  [{ id: 'name', choice: '“Finger table”' }, [true]],
+  [{ id: 'name', choice: 'the table of fingers' }, []],
   [{ id: 'explain', choice: 'By their hash.' }, []],
   [{ id: 'faults', choice: 'Crash; Partition', selected: ['Crash', 'Partition'] }, [true]],
   [{ id: 'faults', choice: 'Crash' }, [false]],

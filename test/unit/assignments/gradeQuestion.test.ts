@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { createModelQuestionAnswer } from '../../../src/assignments/choices.ts'
 import { gradeAnswers } from '../../../src/assignments/grade.ts'
 import { gradeQuestion } from '../../../src/assignments/gradeQuestion.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
@@ -22,7 +23,8 @@ const number = (fields: object, claim = 'Which value?') => ({ claim, entry: { ki
 describe('a typed answer', () => {
   test.each<[object, string, number | 'undecided']>([
     [hops, '5', 1],
-    [hops, 'about 4,5 hops', 1],
+    [hops, '4,5 hops', 1],
+    [hops, 'about 4,5 hops', 'undecided'],
     [hops, 'log2(1024) / 2 = 5', 1],
     [hops, '5.51', 0],
     [hops, '1 hop', 0],
@@ -31,7 +33,7 @@ describe('a typed answer', () => {
     [hops, ' ', 0],
     [number({ correct: 0.3, tolerance: 0.1 }), '0.4', 1],
     [number({ correct: -2 }), '−2', 1],
-    [number({ correct: 1024 }), '1,024', 1],
+    [number({ correct: 1024 }), '1,024', 'undecided'],
     [number({ correct: 14 }, 'Which node owns key 10?'), 'node 14', 1],
     [number({ correct: 3 }, 'How many replicas are needed?'), '3 replicas', 1],
     [number({ correct: 80, unit: 'MB/s' }), '80 MB/s', 1],
@@ -46,14 +48,54 @@ describe('a typed answer', () => {
     [moved, '6-7', 'undecided'],
     [name, ' Finger  Table. ', 1],
     [name, 'routing table', 1],
-    [name, 'successor list', 0],
+    [name, 'successor list', 'undecided'],
   ])('%#: %j marks “%s” as %s', (question, answer, expected) => {
     expect(mark(question, answer)).toBe(expected)
   })
 
+  const text = (...correct: string[]) => ({ claim: 'Which?', entry: { kind: 'text', correct } })
+  const count = number({ correct: 2 }, 'How many hops, at least, if node 3 is not among a million nodes?')
+  const seconds = number({ correct: 1.125, unit: 's' })
+  const fingers = { claim: 'Give the first three fingers of node 8.', entry: { kind: 'list', correct: [9, 10, 12] } }
+
+  test.each<[object, string[]]>([
+    [count, ['two hops', 'It takes 2 hops.', '# hops = 2', 'exactly 2', '2 (1 + 1)', 'log2 4 = 2', '5 // 2 = 2']],
+    [count, ['(5 - 1) / 2 = 2', '2(3 - 2) = 2', 'N - W + 1 = 2', 'hash(x) mod 3 = 2', '7 / 3 ≈ 2']],
+    [seconds, ['1.1250', '1,1250 s', '9/8 = 1,125 s', '1.1250 seconds']],
+    [number({ correct: 1536, unit: 'MB' }), ['1536MB', '1 536 MB', '3 × 512 = 1.536 MB', '1.5 GB * 1024 = 1536']],
+    [fingers, ['fingers 9, 10, and 12', '8+1=9, 8+2=10, 8+4=12', '9-10-12']],
+    [moved, ['[6, 7]']],
+    [text('NameNode'), ['"NameNode"', '“name node”.', "'NameNode!'", '`namenode`']],
+    [text('(17, 30]'), ['(17,30]', '( 17 , 30 ].']],
+  ])('%#: has full marks in each spelling', (question, answers) => {
+    for (const answer of answers) expect.soft(mark(question, answer), answer).toBe(1)
+  })
+
+  test.each<[object, string[]]>([
+    [
+      count,
+      ['at least 2', 'at least: 2', 'not 2', 'max 2', '~2', 'x ≈ 2', '2+', '2?', '2 million hops', 'best-case = 2'],
+    ],
+    [count, ['2 (or maybe 3+1)', '2 (3+1)', '2 (n+1)', '3 = 2', '3: 2', '3 or 1+1 = 2', '3+1 = 2', '2!']],
+    [seconds, ['1,125 s', '1.125', '1.13 ≈ 1']],
+    [number({ correct: 1536, unit: 'MB' }, 'How large is half of 3 GB?'), ['1.536 MB', '1,536', 'GB: 1.5']],
+    [number({ correct: 1 }), ['N-1']],
+    [fingers, ['8+1=14, 8+2=14, 8+4=21', '9 → 14, 10 → 14', '9, 10; 9, 12', '9, 10 (12)', '9-12', '1,536', '1 536']],
+    [moved, ['(5, 7)', '[5, 7]', '(5, 7]', '5 → 7', '6 and maybe 7']],
+    [text('master'), ['the JobTracker', 'not master', 'master?', '(master)']],
+    [text('(17, 30]'), ['[17, 30]', '(17, 30)', '17, 30']],
+    [text('12', 'n'), ['1 2', "n'"]],
+  ])('%#: is left to the teacher without exactly one reading', (question, answers) => {
+    for (const answer of answers) expect.soft(mark(question, answer), answer).toBe('undecided')
+  })
+
+  test('has a model answer with one reading', () => {
+    expect(mark(seconds, createModelQuestionAnswer({ choices: [], ...seconds } as Question))).toBe(1)
+  })
+
   test.each([explain, hops])('is kept whole if the teacher must mark it', (question) => {
-    const text = 'Each key goes to its successor.\n'.repeat(40).trim()
-    expect(gradeQuestion({ choices: [], ...question }, text)).toMatchObject({ undecided: true, answer: text })
+    const answer = 'Each key goes to its successor.\n'.repeat(40).trim()
+    expect(gradeQuestion({ choices: [], ...question }, answer)).toMatchObject({ undecided: true, answer })
   })
 })
 

@@ -62,21 +62,21 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
   [
     /^Fewest replicas/,
     '7 replicas',
-    ['7 servers', '7 shared replicas', 'at least 7', 'seven', 'overlap = 7'],
-    ['replica 7', '7 MB'],
+    ['7 servers', '7 shared replicas', 'seven', 'overlap = 7'],
+    ['at least 7', 'replica 7', '7 MB'],
   ],
   [
     /^Smallest R that always/,
     '7 replicas',
-    ['R=7', 'R = N - W + 1 = 7', '7 nodes', 'Rmin = 7', 'R_min = 7', 'R ≥ 7', 'R >= 7'],
-    ['R > 7', '7 failures'],
+    ['R=7', 'R = N - W + 1 = 7', '7 nodes', 'Rmin = 7', 'R_min = 7'],
+    ['R ≥ 7', 'R >= 7', 'R > 7', '7 failures'],
   ],
   [/^Smallest R that overlaps/, '7 votes', ['R = 7', '7 replicas'], ['7%']],
   [
     /^Failures/,
     '2 failures',
-    ['2 servers', '2 failed nodes', 'up to 2', 'f = 2', 'two crashes', '5 − 3 = 2'],
-    ['S2', 'server 2', '2 racks'],
+    ['2 servers', '2 failed nodes', 'f = 2', 'two crashes', '5 − 3 = 2'],
+    ['up to 2', 'S2', 'server 2', '2 racks'],
   ],
   [/^Failures/, '0 failures', ['none', 'zero', 'no failures'], ['no idea']],
   [/^Version/, 'version 7', ['v7', 'V 7', 'version: 7'], ['read 7', '7 versions']],
@@ -84,8 +84,8 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
   [
     /\(%\)$/,
     '33.3%',
-    ['33.3 %', '33,3%', 'about 33.3 percent', '1/3 ≈ 33.3%', '~33.3', '0.333 = 33.3%'],
-    ['33.3% = 0.333', '1/3', '33.3 keys'],
+    ['33.3 %', '33,3%', '33.3 percent', '1/3 ≈ 33.3%', '0.333 = 33.3%'],
+    ['about 33.3', '~33.3', '33.3% = 0.333', '1/3', '33.3 keys'],
   ],
   [
     /^Tasks of|^Number of tasks/,
@@ -145,7 +145,7 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
   ],
   [/^Promises|^Acceptors/, '', ['7 acceptors', '7 servers'], ['A7', 'ballot 7']],
   [/^Highest accepted ballot/, 'ballot 7', ['ballot 7', 'b7', 'n = 7'], ['A7', '7 promises']],
-  [/^Highest index/, 'index 7', ['index 7', 'up to index 7', 'commitIndex = 7'], ['term 7', 'S7']],
+  [/^Highest index/, 'index 7', ['index 7', 'commitIndex = 7'], ['up to index 7', 'term 7', 'S7']],
   [/0 if none/, '', ['none'], ['no idea']],
 ]
 
@@ -197,6 +197,18 @@ describe('a number', () => {
     expect(read(part, '49'.padEnd(MAX_ENTRY_LENGTH))).toBe('49')
     expect(read(part, `${'49'.padEnd(MAX_ENTRY_LENGTH)}1`)).toBeUndefined()
   })
+})
+
+it.each([
+  [{ kind: 'number', units: ['s'], hasDecimals: true }, 't = 1,125 s', ['t = 1125 s', 't = 1.1250 s']],
+  [{ kind: 'number', units: ['MB'] }, '1.536 MB', ['1536 MB', '1.5360 MB']],
+  [{ kind: 'list' }, '1,024', ['1024', '1, 024']],
+  [{ kind: 'list' }, '8, 1,536', ['8, 1536', '8, 1, 536']],
+] as const)('an ambiguous separator offers its readings: %j, %s', (input, text, spellings) => {
+  const parsed = parseStudentAnswer({ label: '', input }, text)
+  expect(parsed.ok).toBe(false)
+  expect(parsed.readings?.map((reading) => reading.text)).toEqual(spellings)
+  for (const spelling of spellings) expect(parseStudentAnswer({ label: '', input }, spelling).ok).toBe(true)
 })
 
 it('an error names the unreadable item of a list', () => {

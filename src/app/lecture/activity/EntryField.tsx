@@ -1,6 +1,7 @@
 import { type ChangeEvent, useId } from 'react'
 import { describeEntryNotation, type QuestionEntry } from '../../../engine/lecture/questionEntry.ts'
 import { formatOwnEntryValue, parseOwnEntry } from '../../../problems/ownEntry.ts'
+import { EntryReadings } from '../../practice/EntryReadings.tsx'
 import styles from './QuestionPanel.module.css'
 
 interface EntryFieldProps {
@@ -37,6 +38,7 @@ export function EntryField({ headline, entry, text, onChange }: EntryFieldProps)
           ? `Cannot be read. ${parsed.error}`
           : parsed && !isText && `Read as ${formatOwnEntryValue(entry, parsed.value)}`}
       </p>
+      <EntryReadings readings={parsed?.readings} fieldId={id} onChoose={onChange} />
     </div>
   )
 }

@@ -2,13 +2,13 @@ import { Check, X } from 'lucide-react'
 import { type FormEvent, useState } from 'react'
 import { listAnswerTexts, listChosenChoices, toggleChoice } from '../../../assignments/choices.ts'
 import type { QuestionAnswer } from '../../../engine/lecture/handIn.ts'
-import { toAnswerChoice } from '../../../engine/lecture/questionEntry.ts'
+import { lacksCorrectAnswer, toAnswerChoice } from '../../../engine/lecture/questionEntry.ts'
 import { parseOwnEntry } from '../../../problems/ownEntry.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { TextWithFormulas } from '../../../ui/formula/TextWithFormulas.tsx'
 import { findStudiedAnswer } from '../../progress/lectureProgress.ts'
 import { stepThroughLecture } from '../lectureStore.ts'
-import { markStudiedAnswer, readStudiedAnswer } from '../study/markStudiedAnswer.ts'
+import { isUnmatchedText, markStudiedAnswer, readStudiedAnswer } from '../study/markStudiedAnswer.ts'
 import { recordStudiedAnswer, useOpenLectureProgress } from '../study/recordStudy.ts'
 import { ChoiceButtons } from './ChoiceButtons.tsx'
 import { EntryField } from './EntryField.tsx'
@@ -80,6 +80,9 @@ function Solution({ question, answer, takesFocus }: SolutionProps) {
         <p ref={takesFocus ? focusElement : undefined} className={styles.given} tabIndex={-1} data-correct={isCorrect}>
           <b>{entry ? `${verdict}: ` : `${verdict}.`}</b>
           {entry && listAnswerTexts(answer)?.join('; ')}
+          {isUnmatchedText(question, answer) && entry && !lacksCorrectAnswer(entry) && (
+            <small>Your wording differs from the accepted answers. Compare the meaning yourself.</small>
+          )}
         </p>
       )}
       <ol className={styles.choices} aria-label={entry ? 'Solution' : 'Choices'} data-select-all={!entry || undefined}>

@@ -7,7 +7,11 @@ import type { LectureStudyProgress } from '../../progress/lectureProgress.ts'
 export const readStudiedAnswer = ({ choice, selected }: LectureStudyProgress['answers'][number]): QuestionAnswer =>
   selected ?? choice
 
-/** Returns undefined for a written answer, and for an answer that no longer fits the question. */
+/** Whether the answer is a short text that matches no accepted answer. It may be a synonym, so it has no verdict. */
+export const isUnmatchedText = (question: Question, answer: QuestionAnswer): boolean =>
+  question.entry?.kind === 'text' && typeof answer === 'string' && markStudiedAnswer(question, answer) === undefined
+
+/** Returns undefined for a written answer, an unmatched short text, and an answer that no longer fits the question. */
 export function markStudiedAnswer(question: Question, answer: QuestionAnswer): boolean | undefined {
   const { claim, choices, entry, select_all } = question
   const texts = [answer].flat()

@@ -17,7 +17,7 @@ import {
 import { studyProgressStore, useStudyProgress } from '../../progress/studyProgress.ts'
 import type { LectureQuestion } from '../activity/questionState.ts'
 import { findLectureStopOfScreen, USER_LECTURE_ID, useLecture } from '../lectureStore.ts'
-import { markStudiedAnswer, readStudiedAnswer } from './markStudiedAnswer.ts'
+import { isUnmatchedText, markStudiedAnswer, readStudiedAnswer } from './markStudiedAnswer.ts'
 
 /** @param id the URL path of the lecture's overview. */
 const toStudiedLecture = (id: string, lecture: LectureDocument): StudiedLecture => ({
@@ -66,10 +66,12 @@ export const recordStudiedAnswer = (question: LectureQuestion, given: QuestionAn
   record((progress) => {
     requestPersistentStorage()
     const first = findStudiedAnswer(progress, question)
-    const hasFirstAnswer = first !== undefined && markStudiedAnswer(question, readStudiedAnswer(first)) !== undefined
+    const answer = first && readStudiedAnswer(first)
+    const hasFirstAnswer =
+      answer !== undefined && (markStudiedAnswer(question, answer) !== undefined || isUnmatchedText(question, answer))
     if (hasFirstAnswer || question.entry?.kind === 'written') return {}
     const texts = typeof given === 'string' ? { choice: given } : { choice: given.join('; '), selected: [...given] }
-    const others = progress.answers.filter((answer) => answer !== first)
+    const others = progress.answers.filter((other) => other !== first)
     return { answers: [...others, { question: question.claim, ...texts, id: question.id }] }
   })
 
