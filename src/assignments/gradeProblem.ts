@@ -1,6 +1,6 @@
 import { findOwnProblem } from '../engine/lecture/lectureKeyStep.ts'
 import { fieldsOf } from '../engine/text/fields.ts'
-import { isEmptyEntry } from '../problems/entries.ts'
+import { alignEntries, isEmptyEntry } from '../problems/entries.ts'
 import { loadProblemOfScreen } from '../problems/loadProblemOfScreen.ts'
 import {
   formatStudentAnswer,
@@ -20,37 +20,36 @@ export const loadProblemGenerator = ({ stop, keyStep }: AssignmentItem) =>
 const isText = (entry: unknown): entry is string => typeof entry === 'string'
 
 /**
- * Grades an untrusted answer to the student's own problem. An entry that cannot be read makes the verdict undecided,
- * and the other entries still earn their share.
+ * Grades an untrusted answer to the student's own problem. An entry that cannot be read, or a part that the student
+ * never saw, makes the verdict undecided, and the other entries still earn their share.
  */
 export function gradeProblemAnswer(problem: PracticeProblem, answer: unknown, isPersonal: boolean): AnswerVerdict {
   const { parts } = problem
   const { seed, entries } = fieldsOf(answer)
   const damaged = { share: 0, reason: DAMAGED_ANSWER_TEXT, undecided: true } as const
   if (typeof seed !== 'number' || !Array.isArray(entries) || !entries.every(isText)) return damaged
-  if (seed !== problem.seed) {
+  const aligned = alignEntries(problem, { seed, entries })
+  if (aligned === undefined) {
     const reason = isPersonal
       ? 'This answer belongs to a problem with different numbers, perhaps that of another student ID.'
       : 'This answer belongs to a problem with different numbers. The problem may have been edited since.'
     return { share: 0, answer: 'Different numbers', reason, mistake: reason, undecided: true }
   }
-  if (!entries.slice(parts.length).every(isEmptyEntry)) return damaged
-  const values = parseStudentAnswers(problem, entries)
+  if (seed === problem.seed && !entries.slice(parts.length).every(isEmptyEntry)) return damaged
+  const values = parseStudentAnswers(problem, aligned)
   const { parts: marks, correctCount } = gradeProblemAnswers(problem, values)
   const shown = values.map((value) => (value === undefined ? '?' : formatStudentAnswer(value))).join('; ')
   const verdict = { share: correctCount / parts.length, answer: shown }
-  const lostParts = parts.flatMap((part, i) =>
-    marks[i]?.isCorrect ? [] : explainLostPart(part, entries[i] ?? '', marks[i]),
-  )
+  const lostParts = parts.flatMap((part, i) => (marks[i]?.isCorrect ? [] : explainLostPart(part, aligned[i], marks[i])))
   const main =
-    lostParts.find(({ isUnreadable }) => isUnreadable) ?? lostParts.find(({ isKnown }) => isKnown) ?? lostParts[0]
+    lostParts.find(({ isUndecided }) => isUndecided) ?? lostParts.find(({ isKnown }) => isKnown) ?? lostParts[0]
   if (main === undefined) return { ...verdict, reason: 'Correct.' }
   const count = `${correctCount} of ${parts.length} parts ${correctCount === 1 ? 'is' : 'are'} correct.`
   return {
     ...verdict,
     reason: [...(parts.length > 1 ? [count] : []), ...lostParts.map(({ reason }) => reason)].join(' '),
     mistake: isPersonal ? withoutPersonalValues(main.mistake) : main.mistake,
-    ...(main.isUnreadable && { undecided: true }),
+    ...(main.isUndecided && { undecided: true }),
   }
 }
 
@@ -61,12 +60,20 @@ interface PartFeedback {
   readonly mistake: string
   /** Whether the value is a common mistake. */
   readonly isKnown?: boolean
-  readonly isUnreadable?: boolean
+  readonly isUndecided?: boolean
 }
 
-function explainLostPart(part: ProblemPart, entry: string, mark: GradedAnswerPart | undefined): PartFeedback {
+function explainLostPart(
+  part: ProblemPart,
+  entry: string | undefined,
+  mark: GradedAnswerPart | undefined,
+): PartFeedback {
   const { label, expected, explanation } = part
   const solution = `For “${label}”, the correct answer is ${formatStudentAnswer(expected)}`
+  if (entry === undefined) {
+    const reason = `Your version of the problem did not ask for “${label}”.`
+    return { reason, mistake: `“${label}” was not asked.`, isUndecided: true }
+  }
   if (isEmptyEntry(entry))
     return { reason: `${solution}, and you entered nothing. ${explanation}`, mistake: `No answer for “${label}”.` }
   const quoted = `“${entry.trim()}”`
@@ -80,7 +87,7 @@ function explainLostPart(part: ProblemPart, entry: string, mark: GradedAnswerPar
     entry.length > MAX_ENTRY_LENGTH
       ? `your entry of ${entry.length} characters is too long to be read`
       : `your entry ${quoted} cannot be read`
-  return { reason: `${solution}, but ${obstacle}.`, mistake: `Unreadable entry for “${label}”.`, isUnreadable: true }
+  return { reason: `${solution}, but ${obstacle}.`, mistake: `Unreadable entry for “${label}”.`, isUndecided: true }
 }
 
 /** Matches a number, a name such as w3, or the letter of a key, but no constant in a formula such as N + 1 or N/2. */

@@ -1,3 +1,4 @@
+import type { ProblemAnswer } from '../engine/lecture/handIn.ts'
 import { createArray } from '../engine/text/collections.ts'
 import { formatCount } from '../engine/text/plural.ts'
 import { parseStudentAnswers } from './marking.ts'
@@ -19,6 +20,18 @@ export const isEmptyEntry = (text: string | undefined): boolean => !text?.trim()
 /** Returns the entries with one field changed. Apply it to the stored entries, which another tab may have changed. */
 export const withEntry = (entries: readonly string[] | undefined, index: number, text: string): string[] =>
   createArray(Math.max(entries?.length ?? 0, index + 1), (i) => (i === index ? text : (entries?.[i] ?? '')))
+
+/**
+ * Returns the entries of an answer in the order of the problem's parts, even if the teacher has since asked other parts.
+ * A part that the student never saw has no entry. Returns undefined if the answer is to other numbers.
+ */
+export function alignEntries(
+  problem: PracticeProblem,
+  { seed, entries }: ProblemAnswer,
+): readonly (string | undefined)[] | undefined {
+  if (seed === problem.seed) return problem.parts.map((_, i) => entries[i] ?? '')
+  return problem.findEarlierPositions?.(seed)?.map((position) => (position < 0 ? undefined : (entries[position] ?? '')))
+}
 
 /** Returns the indexes of the parts whose entries have different values. Another spelling is no change. */
 export function listChangedParts(

@@ -3,7 +3,9 @@ import { findById, idsOfItems } from '../engine/text/collections.ts'
 import { invalidInputResult, type ParsedInput, quoteUserInput } from '../engine/text/parsedInput.ts'
 import { formatCount } from '../engine/text/plural.ts'
 import { stripHeadlineMarkup } from '../narration/story/keyStepClaims.ts'
+import { getOrCompute } from '../protocols/collections.ts'
 import { type ExerciseDefinition, type SolvedProblem, solveTypedProblem } from './definition.ts'
+import { findEarlierParts } from './earlierParts.ts'
 import { EXERCISE_TYPES } from './exerciseTypes.ts'
 import type { PracticeProblem, ProblemPart, SubmittedProblemAnswers } from './problem.ts'
 
@@ -18,6 +20,8 @@ export function toOwnPracticeProblem(typeId: string, solved: SolvedProblem, own:
     )
   const wording = own.wording?.trim() || undefined
   const asked = parts.length < solved.parts.length ? parts : undefined
+  // The search is too slow to repeat for each student and each keystroke.
+  const positionsBySeed = new Map<number, { readonly positions: readonly number[] | undefined }>()
   return {
     ...solved,
     type: typeId,
@@ -26,6 +30,11 @@ export function toOwnPracticeProblem(typeId: string, solved: SolvedProblem, own:
     headline: wording ?? solved.headline,
     prompt: formatPrompt(solved, wording && stripHeadlineMarkup(wording), asked),
     parts,
+    findEarlierPositions: (seed) =>
+      getOrCompute(positionsBySeed, seed, () => {
+        const earlier = findEarlierParts(typeId, own, solved.parts.length, seed)
+        return { positions: earlier && parts.map((part) => earlier.indexOf(solved.parts.indexOf(part) + 1)) }
+      }).positions,
     draw: (submitted, draft) => solved.draw(expand(submitted, true), expand(draft, false)),
   }
 }

@@ -7,6 +7,7 @@ import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
 import { createStudentCopy } from '../../../src/assignments/studentCopy.ts'
 import { getSeedOfOwnProblem, type OwnProblem } from '../../../src/engine/lecture/ownProblem.ts'
 import { readLecture } from '../../../src/loading/readLecture.ts'
+import { findEarlierParts } from '../../../src/problems/earlierParts.ts'
 import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
 import { formatOwnQuestionsForMoodle } from '../../../src/problems/export/ownQuestionsMoodle.ts'
 import { createQtiPackageOfOwnQuestions } from '../../../src/problems/export/ownQuestionsQti.ts'
@@ -76,6 +77,26 @@ describe('a problem with own values', { tags: ['slow'] }, () => {
     expect(await grade({ ...join, wording: 'List the keys.' })).toMatchObject({ share: 1 })
     expect(await grade({ ...join, parts: [4] })).toMatchObject({ undecided: true })
     expect(await grade({ ...join, values: { ...join.values, joins: '8' } })).toMatchObject({ undecided: true })
+  })
+
+  test.each<[string, number[] | undefined, number[] | undefined, string[], object]>([
+    ['one part is unticked', undefined, [1, 3, 4], ['5', '9', '9', '14'], { share: 1, answer: '5; 9; 14' }],
+    ['a wrong part stays', [2, 3, 4], [2, 4], ['9', '9', '14'], { share: 0.5, answer: '9; 14' }],
+    ['an empty part stays', [1, 3], [3], ['5'], { share: 0, answer: '?' }],
+    ['a part is added', [3], [1, 3], ['9'], { share: 0.5, undecided: true }],
+  ])('keeps the marks of the other parts if %s', async (_, before, after, entries, verdict) => {
+    const values = { m: '4', nodes: '2, 5, 9, 14', keys: '3, 4, 8, 10' }
+    const { seed } = await solve('chord-owner', { values, parts: before })
+    const problem = await solve('chord-owner', { values, parts: after })
+    const { undecided, ...graded } = gradeProblemAnswer(problem, { seed, entries }, false)
+    expect({ ...graded, undecided }).toMatchObject({ undecided: undefined, ...verdict })
+  })
+
+  test('finds the earlier parts of a large problem', () => {
+    const all = Array.from({ length: 60 }, (_, i) => i + 1)
+    const seed = getSeedOfOwnProblem('chord-join', { ...join, parts: all.slice(5) })
+    expect(findEarlierParts('chord-join', { ...join, parts: all.slice(5, -2) }, 60, seed)).toEqual(all.slice(5))
+    expect(findEarlierParts('chord-join', join, 60, seed + 1)).toBeUndefined()
   })
 
   test('is an item of the quiz that a sheet exports', async () => {

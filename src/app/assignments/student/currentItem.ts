@@ -3,12 +3,17 @@ import { getSeedOfProblem } from '../../../assignments/items.ts'
 import type { ItemAnswer, ProblemAnswer } from '../../../engine/lecture/handIn.ts'
 import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../../engine/lecture/lecture.ts'
 import type { ItemKind } from '../../../engine/lecture/lectureKeyStep.ts'
-import { findOwnProblem } from '../../../engine/lecture/lectureKeyStep.ts'
 import { withEntry } from '../../../problems/entries.ts'
 import { showInfoNotice } from '../../../store/notices.ts'
 import { findKeyStepOfScreen } from '../../lecture/lectureScreens.ts'
 import { useLecture } from '../../lecture/lectureStore.ts'
-import { isBlankAnswer, isProblemAnswer, listStudentItems, type StudentItem } from './itemAnswers.ts'
+import {
+  isBlankAnswer,
+  isProblemAnswer,
+  listStudentItems,
+  type StudentItem,
+  toShownProblemAnswer,
+} from './itemAnswers.ts'
 import {
   readStudentId,
   readWork,
@@ -64,11 +69,11 @@ function createProblemActions(
   item: StudentItem,
 ): Pick<ItemOnScreen, 'entries' | 'otherNumbers' | 'saveEntry' | 'switchNumbers'> {
   const { id, seed } = item
+  const currentSeed = getSeedOfProblem(assignmentId, item, studentId)
   const readAnswer = (field: 'answers' | 'answersSetAside'): ProblemAnswer | undefined => {
     const answer = readWork(assignmentId, studentId)[field]?.[id]
-    return isProblemAnswer(answer) && (answer.seed === seed || !findOwnProblem(item.keyStep)) ? answer : undefined
+    return isProblemAnswer(answer) ? toShownProblemAnswer(item, currentSeed, answer) : undefined
   }
-  const currentSeed = getSeedOfProblem(assignmentId, item, studentId)
   const setAside = readAnswer('answersSetAside')
   const hasEarlierAnswer = !isBlankAnswer(setAside) && setAside?.seed !== seed
   return {

@@ -5,7 +5,7 @@ import type { ItemAnswer, ProblemAnswer } from '../../../engine/lecture/handIn.t
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { ItemKind } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findOwnProblem } from '../../../engine/lecture/lectureKeyStep.ts'
-import { type EntriesSummary, isEmptyEntry, summarizeEntries } from '../../../problems/entries.ts'
+import { alignEntries, type EntriesSummary, isEmptyEntry, summarizeEntries } from '../../../problems/entries.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { getLoadedProblem } from './loadedProblems.ts'
 import { findQuestionStatus, type QuestionStatus } from './questionStatus.ts'
@@ -71,15 +71,28 @@ export function findUnsavedCode(typedCode: TypedCode | undefined, answer: unknow
 
 export const hasWork = ({ answer, unsavedCode }: StudentItem): boolean => (answer ?? unsavedCode) !== undefined
 
+/**
+ * Carries an answer to an own problem over to the parts that are asked now. Returns undefined if the answer is to other
+ * values, which the copy lacks, and until the problem is loaded.
+ */
+export function toShownProblemAnswer(
+  item: AssignmentItem,
+  currentSeed: number,
+  answer: ProblemAnswer,
+): ProblemAnswer | undefined {
+  if (answer.seed === currentSeed || findOwnProblem(item.keyStep) === undefined) return answer
+  const problem = getLoadedProblem(item, currentSeed)
+  const entries = problem && alignEntries(problem, answer)
+  return entries && { seed: currentSeed, entries: entries.map((entry) => entry ?? '') }
+}
+
 export function listStudentItems(assignment: LectureDocument, studentId: string): StudentItem[] {
   const work = readWork(assignment.id, studentId)
   return listAssignmentItems(assignment).map((item, i) => {
     const saved = getOwnPropertyValue(work.answers, item.id)
     const currentSeed = getSeedOfProblem(assignment.id, item, studentId)
-    // The copy lacks the earlier own values, so an answer to them cannot be shown.
-    const isOutdated =
-      findOwnProblem(item.keyStep) !== undefined && isProblemAnswer(saved) && saved.seed !== currentSeed
-    const stored = isOutdated ? undefined : saved
+    const stored = isProblemAnswer(saved) ? toShownProblemAnswer(item, currentSeed, saved) : saved
+    const isOutdated = stored === undefined && isProblemAnswer(saved)
     const answer = fitsItem(item, stored) && !isBlankAnswer(stored) ? stored : undefined
     // The numbers must not change while the student clears the last entry.
     const seed = isProblemAnswer(stored) ? stored.seed : currentSeed

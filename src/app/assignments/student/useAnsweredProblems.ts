@@ -2,10 +2,10 @@ import { useEffect } from 'react'
 import { isStudentCopy, type LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { showLoadErrorNotice } from '../../../store/notices.ts'
 import { listStudentItems } from './itemAnswers.ts'
-import { loadProblem } from './loadedProblems.ts'
+import { getLoadedProblem, loadProblem } from './loadedProblems.ts'
 import { announceWorkChange, readStudentId, useWorkRevision } from './studentWork.ts'
 
-/** Loads the problems that the student has answered, because only a problem can tell whether its entries are readable. */
+/** Loads the answered problems, because only a problem can tell whether its entries are readable and still apply. */
 export function useAnsweredProblems(lecture: LectureDocument | undefined): void {
   const revision = useWorkRevision()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the answers change with the revision
@@ -13,7 +13,7 @@ export function useAnsweredProblems(lecture: LectureDocument | undefined): void 
     const studentId = lecture && isStudentCopy(lecture) ? readStudentId(lecture.id) : undefined
     if (lecture === undefined || studentId === undefined) return
     for (const item of listStudentItems(lecture, studentId))
-      if (item.kind === 'problem' && item.answer !== undefined && item.entriesSummary === undefined)
+      if (item.kind === 'problem' && (item.answer ?? item.outdatedEntries) && !getLoadedProblem(item, item.seed))
         loadProblem(item, item.seed).then(announceWorkChange, () => showLoadErrorNotice('a problem'))
   }, [lecture, revision])
 }

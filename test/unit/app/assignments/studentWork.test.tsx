@@ -92,6 +92,20 @@ describe('an answer', () => {
     expect([describeItemStatus(open(PROBLEM)), isItemDone(open(PROBLEM))]).toEqual([status, status === 'Answered'])
   })
 
+  test('to an own problem keeps its other entries when a part is unticked', { tags: ['slow'] }, async () => {
+    const values = { m: '4', nodes: '2, 5, 9, 14', keys: '3, 8, 10' }
+    const [before, after] = [undefined, [1, 3]].map((parts) => {
+      const beats = [{ id: 'own', at: '', own_problem: { values, parts } }]
+      const stops = [withKinds({ id: 'a', title: 'A', practice: 'chord-owner', beats })]
+      return { ...copy, sections: [{ id: 'all', stops }] } as unknown as LectureDocument
+    })
+    for (const [i, entry] of ['5', '9', '14'].entries()) open(0, before).saveEntry(i, entry)
+    await loadProblem(open(0, after), open(0, after).seed)
+    expect(open(0, after)).toMatchObject({ entries: ['5', '14'], outdatedEntries: undefined })
+    open(0, after).saveEntry(0, '2')
+    expect(handIn('ada', after).answers).toEqual({ own: { seed: open(0, after).seed, entries: ['2', '14'] } })
+  })
+
   test('keeps the fields that were saved after this tab showed it', () => {
     const [problem, task] = [open(PROBLEM), open(TASK)]
     open(PROBLEM).saveEntry(0, '4')

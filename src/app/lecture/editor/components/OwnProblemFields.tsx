@@ -43,7 +43,7 @@ export function OwnProblemFields({ stop, keyStep, own }: Props): ReactElement {
       <Button onClick={() => setIsEditing(true)}>Edit the values, task and parts…</Button>
       {isAssignment && (
         <p className={styles.note}>
-          If you change the values or parts after handing out, earlier answers become undecided.
+          If you change the values or add a part after handing out, earlier answers become undecided.
         </p>
       )}
       {isEditing && (
