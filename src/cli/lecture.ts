@@ -4,6 +4,7 @@ import {
   type LectureDocument,
   listLectureScreens,
 } from '../engine/lecture/lecture.ts'
+import { listPdfFiles } from '../engine/lecture/lecturePdfs.ts'
 import { InputError, throwIfInputIsInvalid } from '../library/inputError.ts'
 import { loadLectureFromText, loadStopScenario } from '../library/loadLecture.ts'
 import { printScenarioWarnings } from '../library/loadScenario.ts'
@@ -16,6 +17,7 @@ import {
 } from '../loading/lectureBundle.ts'
 import { checkLectureClaims } from '../page-models/checkLecture.ts'
 import { readInputBytes, readInputText } from './input.ts'
+import { findPdfErrors } from './lecturePdfs.ts'
 import { writeJsonLine } from './output.ts'
 
 export const readLectureFile = (file: string): Promise<string> => readInputText(file, MAX_LECTURE_JSON_BYTES)
@@ -26,6 +28,7 @@ async function loadLectureZip(file: string): ReturnType<typeof loadLectureFromTe
     const { text, pdfs } = unpackLectureZip(zip)
     const read = await loadLectureFromText(text)
     throwIfInputIsInvalid(findMissingPdfs(read.lecture, pdfs))
+    throwIfInputIsInvalid(await findPdfErrors(read.lecture, pdfs))
     return read
   } catch (error) {
     throw error instanceof RangeError ? new InputError([{ path: file, text: error.message }]) : error
@@ -34,7 +37,8 @@ async function loadLectureZip(file: string): ReturnType<typeof loadLectureFromTe
 
 /** `lecture FILE`: verifies the headline (`claim`) of every key step. Returns exit status 1 if a check fails. */
 export async function runLectureCommand(file: string): Promise<number> {
-  const { lecture, warnings } = isZipFileName({ name: file })
+  const isZip = isZipFileName({ name: file })
+  const { lecture, warnings } = isZip
     ? await loadLectureZip(file)
     : await loadLectureFromText(await readLectureFile(file))
   printScenarioWarnings(warnings)
@@ -48,6 +52,8 @@ export async function runLectureCommand(file: string): Promise<number> {
   })
   for (const { path, reason } of failures) console.error(`${path}: ${reason}`)
   warnOfUncheckedClaims(lecture)
+  if (!isZip && listPdfFiles(lecture).length > 0)
+    console.error('Warning: the pages of the PDFs were not checked. To check them, pass the lecture’s zip file.')
   return failures.length > 0 ? 1 : 0
 }
 

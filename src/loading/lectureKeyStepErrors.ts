@@ -1,5 +1,5 @@
 import type { AssignmentSettings } from '../engine/lecture/lecture.ts'
-import { isItemKind, isQuestionKind, type ScreenKind } from '../engine/lecture/lectureKeyStep.ts'
+import { isItemKind, isKeyStepAfterQuestion } from '../engine/lecture/lectureKeyStep.ts'
 import type { LectureFile } from '../engine/lecture/lectureSchema.ts'
 import { createExpectedGotError, type ValidationError } from '../engine/scenario/createExpectedGotError.ts'
 import { findScreenKind } from './screenKinds.ts'
@@ -78,21 +78,6 @@ export function findKeyStepErrors(
     return rules
       .filter(([isBroken]) => isBroken)
       .map(([, field, text]) => ({ path: field === '' ? path : `${path}.${field}`, text }))
-  })
-}
-
-interface StopWithQuestions {
-  readonly optional?: boolean
-  readonly beats: readonly { readonly kind: ScreenKind }[]
-}
-
-/** Whether a key step follows a question and any other answers. Optional stops may lie between, as they are skipped. */
-export function isKeyStepAfterQuestion(stops: readonly StopWithQuestions[], stop: number, keyStep: number): boolean {
-  const earlier = stops.slice(0, stop)
-  const inStop = stops[stop]?.beats.slice(0, keyStep) ?? []
-  return [earlier, earlier.filter(({ optional }) => !optional)].some((shown) => {
-    const screens = [...shown.flatMap(({ beats }) => beats), ...inStop]
-    return isQuestionKind(screens.findLast(({ kind }) => kind !== 'answer')?.kind)
   })
 }
 

@@ -1,74 +1,66 @@
 import { strFromU8 } from 'fflate'
-import { decodePDFRawStream, PDFDocument, PDFName, PDFRawStream, type PDFRef } from 'pdf-lib'
+import { decodePDFRawStream, PDFDocument, PDFName, PDFRawStream, PDFString } from 'pdf-lib'
 
-/** Returns all objects of a PDF as text, with their streams decompressed. */
+/** Returns all objects of a PDF as text, with their streams decompressed. Pictures are left out. */
 export async function dumpPdfObjects(bytes: Uint8Array): Promise<string> {
   const { context } = await PDFDocument.load(bytes, { updateMetadata: false })
   return context
     .enumerateIndirectObjects()
     .map(([, object]) =>
-      object instanceof PDFRawStream
+      object instanceof PDFRawStream && !object.dict.has(PDFName.of('BitsPerComponent'))
         ? `${object.dict.toString()}${strFromU8(decodePDFRawStream(object).decode(), true)}`
-        : object.toString(),
+        : String(object instanceof PDFRawStream ? object.dict : object),
     )
     .join('\n')
 }
 
-/**
- * Creates three pages that share one resource dictionary, as the pages from LibreOffice do. Page 2 has the solutions.
- * Everything that pages 1 and 3 draw contains `SHOWN`, and everything else contains `SECRET`.
- */
-export async function createDeckWithSecrets(): Promise<PDFDocument> {
+export const text = (words: string, x: number, y: number, size = 16) =>
+  `BT /Sans ${size} Tf ${x} ${y} Td (${words}) Tj ET`
+
+export const box = (gray: number, x: number, y: number, width: number, height: number) =>
+  `q ${gray} g ${x} ${y} ${width} ${height} re f Q`
+
+export interface TestPage {
+  /** Can use the font `/Sans`, the state `/Transparent`, the layer `/Hidden` and the form `/Form`. */
+  readonly content?: string
+  readonly form?: string
+  readonly entries?: object
+  /** The appearance of each annotation covers the whole page. */
+  readonly annotations?: readonly { readonly type: string; readonly draws: string; readonly says?: string }[]
+}
+
+const PAGE_BOX = [0, 0, 480, 270]
+
+/** Creates a PDF with pages of 480 by 270 points. `secret` goes into every part of the file that no page draws. */
+export async function createPdf(pages: readonly TestPage[], secret = 'unused'): Promise<Uint8Array> {
   const file = await PDFDocument.create()
   const { context, catalog } = file
-  const resources = context.nextRef()
-  const stream = (...parts: Parameters<typeof context.flateStream>) => context.register(context.flateStream(...parts))
-  const secret = (name: string) => stream(`SECRET-${name}`)
-  const pixels = { Subtype: 'Image', Height: 1, BitsPerComponent: 8, ColorSpace: 'DeviceGray' }
-  const image = (data: string) => stream(data, { ...pixels, Width: data.length, Metadata: secret('image-metadata') })
-  const form = (content: string, Resources?: PDFRef) =>
-    stream(content, { Subtype: 'Form', BBox: [0, 0, 9, 9], Resources, PieceInfo: { Editor: secret('source') } })
-  const glyphs = { F: stream('9 0 d0 /InGlyph Do') }
-  context.assign(
-    resources,
-    context.obj({
-      Font: {
-        Sans: context.register(context.obj({ Type: 'Font', Subtype: 'Type1', BaseFont: 'Helvetica' })),
-        Drawn: context.register(
-          context.obj({ Type: 'Font', Subtype: 'Type3', CharProcs: glyphs, Resources: resources }),
-        ),
-      },
-      XObject: {
-        Outer: form('/Inner Do /Outer Do', resources),
-        Inner: form('/In#2fForm Do'),
-        'In/Form': image('SHOWN-in-form'),
-        InPattern: image('SHOWN-in-pattern'),
-        InMask: image('SHOWN-in-mask'),
-        InGlyph: image('SHOWN-in-glyph'),
-        // A font has the same name.
-        Sans: image('SECRET-image'),
-        Solution: form('(SECRET-form) Tj', resources),
-      },
-      Pattern: { Tiles: stream('/InPattern Do', { PatternType: 1, Resources: resources }) },
-      ExtGState: { Masked: { SMask: { S: 'Luminosity', G: form('/InMask Do') } } },
-    }),
-  )
-  const contents = [
-    ['BT /Sans 12 Tf (SHOWN-first) Tj ET /Outer % a comment\n', 'Do'],
-    ['BT /Sans 12 Tf (SECRET-text) Tj ET /Sans Do /Solution Do'],
-    ['BT /Sans 12 Tf (SHOWN-third) Tj /Drawn 9 Tf ET /Pattern cs /Tiles scn /Masked gs'],
-  ]
-  const pages = contents.map((parts) => {
-    const page = file.addPage([800, 450])
-    page.node.set(PDFName.Resources, resources)
-    page.node.set(PDFName.Contents, context.obj(parts.map((part) => stream(part))))
-    for (const key of ['Thumb', 'Metadata', 'AA']) page.node.set(PDFName.of(key), secret(key))
-    return page
-  })
-  const link = { Type: 'Annot', Subtype: 'Link', Contents: 'SECRET-comment', Dest: [pages[1]?.ref, 'Fit'] }
-  pages[0]?.node.addAnnot(context.register(context.obj(link)))
-  for (const key of ['Outlines', 'StructTreeRoot', 'Metadata']) catalog.set(PDFName.of(key), secret(key))
-  file.addJavaScript('script', 'SECRET-script')
-  await file.attach(new TextEncoder().encode('SECRET-attachment'), 'solutions.txt')
-  return file
+  const layer = context.register(context.obj({ Type: 'OCG', Name: PDFString.of(secret) }))
+  catalog.set(PDFName.of('OCProperties'), context.obj({ OCGs: [layer], D: { OFF: [layer] } }))
+  const Resources = {
+    Font: { Sans: context.register(context.obj({ Type: 'Font', Subtype: 'Type1', BaseFont: 'Helvetica' })) },
+    ExtGState: { Transparent: { ca: 0 }, Multiply: { BM: 'Multiply' } },
+    Properties: { Hidden: layer },
+  }
+  const addForm = (content: string, entries = {}) =>
+    context.register(context.flateStream(content, { Subtype: 'Form', BBox: PAGE_BOX, Resources, ...entries }))
+  for (const { content = '', form = '', entries = {}, annotations = [] } of pages) {
+    const { node } = file.addPage([480, 270])
+    const Form = addForm(form, { Matrix: [1, 0, 0, 1, 20, 10], Group: { S: 'Transparency', I: true } })
+    const all = {
+      Resources: { ...Resources, XObject: { Form } },
+      Contents: context.register(context.flateStream(content)),
+      Metadata: context.register(context.flateStream(secret)),
+      Annots: annotations.map(({ type, draws, says = secret }) => {
+        const fields = { Subtype: type, Rect: PAGE_BOX, QuadPoints: [0, 270, 480, 270, 0, 0, 480, 0] }
+        return context.register(context.obj({ ...fields, Contents: PDFString.of(says), AP: { N: addForm(draws) } }))
+      }),
+      ...entries,
+    }
+    for (const [name, value] of Object.entries(all)) node.set(PDFName.of(name), context.obj(value))
+  }
+  file.setTitle(secret)
+  file.addJavaScript('script', secret)
+  await file.attach(new TextEncoder().encode(secret), 'solutions.txt')
+  return file.save()
 }

@@ -2,13 +2,13 @@ import { type ReactElement, useState } from 'react'
 import { type LectureDocument, listLectureScreens } from '../../engine/lecture/lecture.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import { Dialog } from '../dialogs/Dialog.tsx'
-import { chooseLectureFileFormat, packLecture } from '../lecture/lectureFiles.ts'
-import { withoutSpeakerNotes } from '../lecture/speakerNotes.ts'
+import { chooseLectureFileFormat, packStudentLecture } from '../lecture/lectureFiles.ts'
+import { describeLeftOutParts } from '../lecture/leftOutParts.ts'
 import { createSingleFile } from '../standalone/downloadSingleFile.ts'
 import { LectureHtmlBuilder } from '../standalone/lectureHtml.ts'
 import { captureLecture } from './captureLecture.ts'
 import { type ExportChoice, ExportChoices } from './ExportChoices.tsx'
-import { createSlideAndHandoutFormats, type ExportFormat, keepSpeakerNotesIf, nameForNotes } from './exportFormats.ts'
+import { createSlideAndHandoutFormats, type ExportFormat, nameForNotes } from './exportFormats.ts'
 import { useLectureToExport } from './openLectureExport.ts'
 import { createQuizChoice } from './quizOfLecture.ts'
 import { SpeakerNotesOptions } from './SpeakerNotesOptions.tsx'
@@ -22,7 +22,11 @@ export function LectureExportDialog(): ReactElement {
     <Dialog title={lecture?.assignment ? 'Export assignment' : 'Export lecture'}>
       {lecture && (
         <ExportChoices title={lecture.title} choices={listChoices(lecture, hasNotes)}>
-          <SpeakerNotesOptions hasNotes={hasNotes} onChange={setHasNotes} />
+          <SpeakerNotesOptions hasNotes={hasNotes} onChange={setHasNotes}>
+            {describeLeftOutParts(lecture, { includesNotes: hasNotes }).map((line) => (
+              <p key={line}>{line}</p>
+            ))}
+          </SpeakerNotesOptions>
         </ExportChoices>
       )}
     </Dialog>
@@ -33,7 +37,10 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
   const { title } = lecture
   const documents = createSlideAndHandoutFormats(
     title,
-    (progress, target) => withSlideRasterizer((rasterize) => captureLecture(lecture, rasterize, progress, target)),
+    (progress, target) =>
+      withSlideRasterizer((rasterize) =>
+        captureLecture(lecture, rasterize, progress, { target, includesNotes: hasNotes }),
+      ),
     hasNotes,
   )
   const html: ExportFormat = {
@@ -42,8 +49,8 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     type: 'text/html',
     make: async (progress) => {
       const builder = new LectureHtmlBuilder()
-      const screens = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress, 'html')
-      const exported = keepSpeakerNotesIf(hasNotes, screens)
+      const options = { target: 'html', includesNotes: hasNotes } as const
+      const exported = await captureLecture(lecture, async ({ svg }) => builder.extractStyles(svg), progress, options)
       await builder.typesetFormulas(exported)
       return [builder.build(title, exported)]
     },
@@ -54,9 +61,11 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     nameSuffix: 'app',
     extension: 'html',
     type: 'text/html',
-    make: async () => [
-      await createSingleFile({ title, ...(await packLecture(hasNotes ? lecture : withoutSpeakerNotes(lecture))) }),
-    ],
+    make: async ({ report, unlessCanceled }) => {
+      const onProgress = (drawnCount: number, pageCount: number) => report(drawnCount / pageCount)
+      const packed = await unlessCanceled(packStudentLecture(lecture, { includesNotes: hasNotes, onProgress }))
+      return [await createSingleFile({ title, ...packed })]
+    },
   }
   const app: ExportChoice = {
     name: 'The app with this lecture',
@@ -82,7 +91,7 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     ...(lecture.assignment ? [] : [app]),
     {
       name: 'Editable lecture',
-      hint: `Opens in Clusterscope, and always includes the speaker notes${file.extension === 'zip' ? ' and the whole PDF' : ''}`,
+      hint: `For you only: it leaves out nothing${file.extension === 'zip' ? ', and has the whole PDF' : ''}`,
       formats: [file],
     },
   ]

@@ -4,6 +4,7 @@ import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { changeOutsideFormulas } from '../../narration/story/formulaMarkup.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { listSolutionNotes } from '../lecture/activity/solutionNotes.ts'
+import { buildStudentLecture } from '../lecture/buildStudentLecture.ts'
 import { findKeyStepOfScreen, formatLectureBreadcrumb, listPartsOfScreen } from '../lecture/lectureScreens.ts'
 import { findLectureStopOfScreen } from '../lecture/lectureStore.ts'
 import { formatFormulasAsText } from './captureFormulas.ts'
@@ -23,16 +24,23 @@ type SlideBody = Omit<ExportedScreen<SvgImage>, 'topic' | 'question' | 'notes'>
 const MAX_PENDING_PICTURES = 6
 
 /**
- * Captures every screen of a lecture, and adds the answers that have no screen.
+ * Captures every screen that students get of a lecture, and adds the answers that have no screen.
  *
  * @param convert turns each picture into the form that the file needs.
  */
 export async function captureLecture<Picture>(
-  lecture: LectureDocument,
+  whole: LectureDocument,
   convert: (image: SvgImage) => Promise<Picture>,
   progress: ProgressReporter,
-  target: ExportTarget,
+  { target, includesNotes }: { readonly target: ExportTarget; readonly includesNotes: boolean },
 ): Promise<ExportedScreen<Picture>[]> {
+  const screenCount = listLectureScreens(whole).length
+  // The pages of a PDF are drawn first, and then take no more time.
+  let doneCount = 0
+  const reportScreen = () => progress.report(doneCount++ / screenCount)
+  const { lecture, pages } = await progress.unlessCanceled(
+    buildStudentLecture(whole, { includesNotes, onProgress: reportScreen }),
+  )
   const screens = listLectureScreens(lecture)
   if (screens.length === 0) throw new Error('this lecture has no screens. Add a stop, or include an optional stop.')
   const exported: Promise<ExportedScreen<Picture>>[] = []
@@ -50,7 +58,9 @@ export async function captureLecture<Picture>(
   const frame = openScreenCaptureIframe()
   try {
     for (const [i, screen] of screens.entries()) {
-      await progress.report(i / screens.length)
+      const stop = findLectureStopOfScreen(lecture, screen)
+      const page = stop?.pdf && pages.get(stop.pdf.file)?.[stop.pdf.page - 1]
+      await (page ? progress.report(doneCount / screenCount) : reportScreen())
       await progress.unlessCanceled(Promise.resolve(exported.at(-MAX_PENDING_PICTURES)))
       const topic = formatLectureBreadcrumb(lecture, screen)
       const keyStep = findKeyStepOfScreen(lecture, screen)
@@ -60,7 +70,11 @@ export async function captureLecture<Picture>(
         continue
       }
       const { question } = keyStep
-      const notes = [keyStep.notes, ...listSolutionNotes(keyStep)].filter(Boolean).join(' ') || undefined
+      const notes = includesNotes ? formatNotes(keyStep) : undefined
+      if (page) {
+        add({ topic, headline: stop.title, question, notes, ...createImportedPageSlide(page, target) })
+        continue
+      }
       const slides = captureSlides(lecture, screen, keyStep, target, frame.capture).catch((error: Error) => {
         throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       })
@@ -72,6 +86,9 @@ export async function captureLecture<Picture>(
   }
   return progress.unlessCanceled(Promise.all(exported))
 }
+
+const formatNotes = (keyStep: LectureKeyStep): string | undefined =>
+  [keyStep.notes, ...listSolutionNotes(keyStep)].filter(Boolean).join(' ') || undefined
 
 /** A long explanation or model answer continues on the parts after its question. */
 const isPartWithExplanations = (lecture: LectureDocument, screen: LectureScreen): boolean =>
@@ -87,7 +104,6 @@ async function captureSlides(
 ): Promise<SlideBody[]> {
   if (lecture.assignment && keyStep.kind === 'question' && isPartWithExplanations(lecture, screen)) return []
   const stop = findLectureStopOfScreen(lecture, screen)
-  if (stop?.kind === 'pdf') return [{ headline: stop.title, ...(await createImportedPageSlide(stop.pdf, target)) }]
   const headline = changeOutsideFormulas(keyStep.claim, lecture.formulas, (text) =>
     sentenceToText(parseKeyStepHeadline(text, [])),
   )

@@ -71,7 +71,7 @@ export function createImageFormats(capture: () => Promise<SvgImage>): readonly E
   ]
 }
 
-export const keepSpeakerNotesIf = <Picture>(
+const keepSpeakerNotesIf = <Picture>(
   hasNotes: boolean,
   screens: readonly ExportedScreen<Picture>[],
 ): readonly ExportedScreen<Picture>[] =>

@@ -1,4 +1,5 @@
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
+import type { StudentPage } from '../pdf/studentPage.ts'
 import type { PaletteImage } from './paletteImage.ts'
 import type { SlideContent } from './slideContent.ts'
 
@@ -24,8 +25,8 @@ export interface ExportedScreen<Picture = PaletteImage> {
   readonly content?: SlideContent | undefined
   /** Whether the export has added this slide, to show the answer to the slide before it. */
   readonly isAddedAnswer?: boolean
-  /** Only for the PDF formats. The page of the lecturer's PDF that fills the slide. The first page has the number 1. */
-  readonly pdfPage?: { readonly bytes: Uint8Array; readonly page: number }
+  /** Only for the PDF formats. The page of the lecturer's PDF that fills the slide. */
+  readonly pdfPage?: StudentPage
   /** For the other formats. A picture of that page, whose `src` is a `data:` URL of a PNG or JPEG image. */
   readonly pageImage?: ElementSize & { readonly src: string }
 }

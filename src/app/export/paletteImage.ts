@@ -96,29 +96,3 @@ const colorDistance = (a: number, b: number): number =>
   ((a & 255) - (b & 255)) ** 2 +
   (((a >> 8) & 255) - ((b >> 8) & 255)) ** 2 +
   (((a >> 16) & 255) - ((b >> 16) & 255)) ** 2
-
-const PNG_SIGNATURE = [0x89, 0x50, 0x4e, 0x47, 0x0d, 0x0a, 0x1a, 0x0a]
-/** 8 bits per pixel, indexed color, and the default compression, filtering and row order. */
-const PNG_PALETTE_FORMAT = [8, 3, 0, 0, 0]
-
-export function encodePalettePng({ width, height, palette, compressedRows }: PaletteImage): Uint8Array {
-  return Uint8Array.from([
-    ...PNG_SIGNATURE,
-    ...pngChunk('IHDR', [...bigEndianBytes(width), ...bigEndianBytes(height), ...PNG_PALETTE_FORMAT]),
-    ...pngChunk('PLTE', palette),
-    ...pngChunk('IDAT', compressedRows),
-    ...pngChunk('IEND', []),
-  ])
-}
-
-const bigEndianBytes = (value: number): number[] => [24, 16, 8, 0].map((shift) => (value >>> shift) & 255)
-
-function pngChunk(type: string, data: Uint8Array | readonly number[]): number[] {
-  const body = [...new TextEncoder().encode(type), ...data]
-  let crc = -1
-  for (const byte of body) {
-    crc ^= byte
-    for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0)
-  }
-  return [...bigEndianBytes(data.length), ...body, ...bigEndianBytes(~crc)]
-}

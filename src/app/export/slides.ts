@@ -12,7 +12,8 @@ import {
   isTitleScreen,
   numberScreens,
 } from './exportedScreen.ts'
-import { encodePalettePng, type PaletteImage } from './paletteImage.ts'
+import type { PaletteImage } from './paletteImage.ts'
+import { wrapInPng } from './png.ts'
 import { layOutTextWithFormulas } from './slideFormulas.ts'
 import {
   chooseSlideFontSizes,
@@ -119,7 +120,7 @@ async function addSlide(file: PptxGenJS, screen: ExportedScreen, number: number)
   return slide
 }
 
-const toPngUrl = (image: PaletteImage) => `data:image/png;base64,${toBase64(encodePalettePng(image))}`
+const toPngUrl = (image: PaletteImage) => `data:image/png;base64,${toBase64(wrapInPng(image))}`
 
 async function addTextWithFormulas(
   slide: PptxGenJS.Slide,

@@ -1,3 +1,4 @@
+import { toBase64 } from '@exodus/bytes/base64.js'
 import { type LectureDocument, lectureToJsonValue, serializeLecture } from '../../engine/lecture/lecture.ts'
 import { listPdfFiles, mapPdfPages } from '../../engine/lecture/lecturePdfs.ts'
 import { PDF_LIMITS } from '../../engine/lecture/lectureSchema.ts'
@@ -12,6 +13,7 @@ import {
 import type { LectureReadResult } from '../../loading/readLecture.ts'
 import { readFileBytes, readTextFile } from '../../store/loading/readTextFile.ts'
 import type { ExportFormat } from '../export/exportFormats.ts'
+import { type BuildOptions, buildStudentLecture } from './buildStudentLecture.ts'
 import { parseLectureFileText } from './loadLecture.ts'
 
 /** Reads a lecture's zip file, or its JSON file and the PDFs beside it. Throws an error with a message for the user. */
@@ -48,14 +50,14 @@ export async function readLectureBundle({ text, pdfs }: LectureBundle): Promise<
 export interface PackedLecture {
   /** The JSON value of the lecture's file. */
   readonly lecture: unknown
-  /** The lecture's PDFs in Base64, by name. They hold only the pages that the lecture shows. */
+  /** The lecture's PDFs in Base64, by name. They hold only pictures of the pages that the lecture shows. */
   readonly pdfs?: Readonly<Record<string, string>> | undefined
 }
 
-export async function packLecture(whole: LectureDocument): Promise<PackedLecture> {
-  if (listPdfFiles(whole).length === 0) return { lecture: lectureToJsonValue(whole) }
-  const { lecture, pdfs } = await (await import('../pdf/packPdfs.ts')).keepShownPages(whole)
-  return { lecture: lectureToJsonValue(lecture), pdfs }
+export async function packStudentLecture(whole: LectureDocument, options: BuildOptions): Promise<PackedLecture> {
+  const { lecture, pdfs } = await buildStudentLecture(whole, options)
+  const inBase64 = Object.fromEntries([...pdfs].map(([file, bytes]) => [file, toBase64(bytes)]))
+  return { lecture: lectureToJsonValue(lecture), pdfs: pdfs.size > 0 ? inBase64 : undefined }
 }
 
 /** The teacher's own file: JSON, or a zip file if the lecture has PDFs. */
@@ -65,6 +67,6 @@ export function chooseLectureFileFormat(lecture: LectureDocument): Omit<ExportFo
   const label = 'Lecture file'
   if (listPdfFiles(lecture).length === 0)
     return { label, extension: 'json', type: 'application/json', make: async () => [serializeLecture(lecture)] }
-  const make = async () => [await (await import('../pdf/packPdfs.ts')).createLectureZip(lecture)]
+  const make = async () => [await (await import('../pdf/lectureZip.ts')).createLectureZip(lecture)]
   return { label, extension: 'zip', type: 'application/zip', make }
 }

@@ -1,11 +1,7 @@
 import { fromBase64 } from '@exodus/bytes/base64.js'
 import { unzipSync } from 'fflate'
 import { getDocument, type PDFDocumentProxy, PDFWorker, VerbosityLevel } from 'pdfjs-dist/legacy/build/pdf.mjs'
-import { PDF_LIMITS } from '../../engine/lecture/lectureSchema.ts'
-import { formatCountWithSeparators } from '../../engine/text/plural.ts'
-
-const ENCRYPTED = 'The PDF is encrypted. Export it again without a password or restrictions.'
-const DAMAGED = 'The PDF is damaged or incomplete. Export or download it again.'
+import { loadPdfDocument } from '../../loading/loadPdfDocument.ts'
 
 /** Gives pdf.js its data files from the app's own bundle, so that a PDF never causes a request. */
 class BundledDataFactory {
@@ -43,17 +39,8 @@ export async function openPdfDocument(bytes: Uint8Array): Promise<OpenPdf> {
   try {
     const document = await new Promise<PDFDocumentProxy>((resolve, reject) => {
       port.onerror = () => reject(new Error('Could not load the PDF reader. Check your connection, then try again.'))
-      task.promise.then(resolve, ({ name }: Error) =>
-        reject(new Error(name === 'PasswordException' ? ENCRYPTED : DAMAGED)),
-      )
+      loadPdfDocument(task).then(resolve, reject)
     })
-    // Such a PDF opens without a password, but its pages could not be copied into an export.
-    if ((await document.getPermissions()) !== null) throw new Error(ENCRYPTED)
-    if (document.numPages === 0) throw new Error('The PDF has no pages.')
-    if (document.numPages > PDF_LIMITS.pages)
-      throw new Error(
-        `The PDF has ${formatCountWithSeparators(document.numPages, 'page')}, but the limit is ${PDF_LIMITS.pages}.`,
-      )
     return { document, close }
   } catch (error) {
     close()

@@ -1,3 +1,5 @@
+import type { PDFPageProxy } from 'pdfjs-dist'
+
 /** A piece of text on a page, as pdf.js reports it. */
 export interface PdfTextItem {
   readonly str: string
@@ -54,4 +56,9 @@ export function readPageText(items: readonly PdfTextItem[]): PdfPageText {
     title: title.length > MAX_TITLE_LENGTH ? `${title.slice(0, MAX_TITLE_LENGTH - 1).toWellFormed()}…` : title,
     lines: lines.map(({ text }) => text),
   }
+}
+
+export async function readTextOfPage(page: PDFPageProxy): Promise<PdfPageText> {
+  const { items } = await page.getTextContent()
+  return readPageText(items.filter((item) => 'str' in item))
 }

@@ -1,12 +1,11 @@
-import type { PDFPageProxy } from 'pdfjs-dist'
+import { sha256 } from '@noble/hashes/sha2.js'
+import { bytesToHex } from '@noble/hashes/utils.js'
 import type { PdfPageReference } from '../../engine/lecture/lecture.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { OpenPdf } from './openPdfDocument.ts'
-import { type PdfPageText, readPageText } from './pageText.ts'
+import { type PdfPageText, readTextOfPage } from './pageText.ts'
 import { loadPdfBytes } from './pdfStorage.ts'
-
-/** The value of pdf.js's `AnnotationMode.DISABLE`. The class sees a page as the students get it. */
-const WITHOUT_ANNOTATIONS = 0
+import type { LoadedPdfPage } from './renderPage.ts'
 
 const openPdfs = new Map<string, Promise<OpenPdf>>()
 
@@ -32,33 +31,39 @@ export function closePdf(file: string): void {
 
 export const countPdfPages = async (file: string): Promise<number> => (await openPdf(file)).document.numPages
 
-async function loadPage({ file, page }: PdfPageReference): Promise<PDFPageProxy> {
+export async function loadPdfPage({ file, page }: PdfPageReference): Promise<LoadedPdfPage> {
   const { document } = await openPdf(file)
   if (page > document.numPages) throw new Error(`The PDF has no page ${page}.`)
-  return document.getPage(page).catch(() => {
+  const loaded = await document.getPage(page).catch(() => {
     throw new Error(`Page ${page} of the PDF is damaged. Export the PDF again.`)
   })
+  return { document, page: loaded }
 }
 
 /** Draws a page as large as it fits into a box of this many pixels. */
 export async function renderPdfPage(pdf: PdfPageReference, box: ElementSize): Promise<HTMLCanvasElement> {
-  const page = await loadPage(pdf)
-  const { width, height } = page.getViewport({ scale: 1 })
-  const viewport = page.getViewport({ scale: Math.min(box.width / width, box.height / height) })
-  const canvas = document.createElement('canvas')
-  canvas.width = Math.max(1, Math.round(viewport.width))
-  canvas.height = Math.max(1, Math.round(viewport.height))
-  const task = page.render({ canvas, viewport, annotationMode: WITHOUT_ANNOTATIONS })
-  await task.promise
+  const [loaded, { renderPage }] = await Promise.all([loadPdfPage(pdf), import('./renderPage.ts')])
+  const { canvas } = await renderPage(loaded, box)
   // The decoded images of 200 pages would fill the memory.
-  page.cleanup()
+  loaded.page.cleanup()
   return canvas
 }
 
-export async function readPdfPage(pdf: PdfPageReference): Promise<PdfPageText> {
-  const { items } = await (await loadPage(pdf)).getTextContent()
-  return readPageText(items.filter((item) => 'str' in item))
+/** A changed digit in the smallest type still changes a picture of this size. */
+const COMPARED_PICTURE_px = { width: 1280, height: 1280 } as const
+
+/** Two pages look the same if their hashes are equal. Hashes from different browsers cannot be compared. */
+export async function hashPictureOfPage(pdf: PdfPageReference): Promise<string> {
+  const [canvas, { takePixels }] = await Promise.all([
+    renderPdfPage(pdf, COMPARED_PICTURE_px),
+    import('./renderPage.ts'),
+  ])
+  const { data } = takePixels(canvas)
+  return bytesToHex(sha256(new Uint8Array(data.buffer)))
 }
+
+export const readPdfPage = async (pdf: PdfPageReference): Promise<PdfPageText> =>
+  readTextOfPage((await loadPdfPage(pdf)).page)
 
 export const readPdfPageText = async (pdf: PdfPageReference): Promise<readonly string[]> =>
   (await readPdfPage(pdf)).lines

@@ -5,3 +5,6 @@ declare module 'virtual:pdf-data' {
   const zip: string
   export default zip
 }
+
+/** The code that pdf.js runs in its worker. It has no type declarations. */
+declare module 'pdfjs-dist/legacy/build/pdf.worker.mjs' {}

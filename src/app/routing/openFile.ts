@@ -69,7 +69,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     )
   }
   if (files.every(isSlideFile)) {
-    const loaded = await import('../lecture/editor/importPdf.ts').catch(() => undefined)
+    const loaded = await import('../lecture/editor/importPdf.tsx').catch(() => undefined)
     if (loaded === undefined) return showError(['Check your connection, then try again.'])
     return isCurrent() ? loaded.importPdfs(files) : undefined
   }

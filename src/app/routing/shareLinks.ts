@@ -81,12 +81,15 @@ export function prepareFileOfCurrentView(description: string): () => void {
 /**
  * Copies a link or embed code to the clipboard. The confirmation uses `description` to say what the text opens. If the
  * link would point to the disk or to speaker notes, offers `downloadInstead`, which by default is a file that opens the current view.
+ *
+ * @param leftOut says which parts of a lecture the link does not have.
  */
 export async function copyToClipboardAndNotify(
   itemName: string,
   text: string,
   description: string,
   downloadInstead?: () => void,
+  leftOut: readonly string[] = [],
 ): Promise<void> {
   if (IS_OPENED_FROM_DISK || HAS_NOTES_INSIDE_FILE) {
     const [problem, cause] = IS_OPENED_FROM_DISK
@@ -98,11 +101,13 @@ export async function copyToClipboardAndNotify(
   }
   try {
     await navigator.clipboard.writeText(text)
-    showInfoNotice(`Copied the ${itemName}`, [
-      `It opens ${description}.`,
-      ...(isLocalOnlyLink(location.href) ? ['The link works only on this computer.'] : []),
-    ])
+    const limits = isLocalOnlyLink(location.href) ? ['The link works only on this computer.'] : []
+    showInfoNotice(`Copied the ${itemName}`, [`It opens ${description}.`, ...leftOut, ...limits])
   } catch {
-    showErrorNotice('The browser blocked access to the clipboard', [`Select the ${itemName} below and copy it:`, text])
+    showErrorNotice('The browser blocked access to the clipboard', [
+      `Select the ${itemName} below and copy it:`,
+      text,
+      ...leftOut,
+    ])
   }
 }

@@ -1,7 +1,8 @@
 import { LECTURE_LIMITS } from '../../engine/lecture/lectureSchema.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
-import { showErrorNotice, showInfoNotice, useNotices } from '../../store/notices.ts'
+import { showErrorNotice, showInfoNotice } from '../../store/notices.ts'
+import { type PageProgress, withProgressNotice } from '../../store/withProgressNotice.ts'
 import { downloadFile } from '../../ui/dom/download.ts'
 import type { PackedLecture } from '../lecture/lectureFiles.ts'
 import { formatFileName } from '../routing/downloadScenario.ts'
@@ -25,30 +26,29 @@ export async function createSingleFile({ title, lecture, pdfs, startPath }: Sing
   return pdfs === undefined ? started : withContent(started, 'pdfs', title, pdfs)
 }
 
-/**
- * Downloads the single file. The confirmation uses `description` to say what the file opens.
- *
- * @param loadLecture packs the content's lecture, which can take a while, under this function's progress notice.
- */
+interface DownloadOptions {
+  /** Says which parts of the lecture the file does not have. */
+  readonly leftOut?: readonly string[]
+  /** Packs the content's lecture, which can take a while. */
+  loadLecture?(progress: PageProgress): Promise<PackedLecture>
+}
+
+/** Downloads the single file. The confirmation uses `description` to say what the file opens. */
 export async function downloadSingleFile(
   content: SingleFileContent,
   description: string,
-  loadLecture?: () => Promise<PackedLecture>,
+  { leftOut = [], loadLecture }: DownloadOptions = {},
 ): Promise<void> {
   const name = formatFileName(content.title, 'html')
-  let isCanceled = false
-  const cancel = () => {
-    isCanceled = true
-  }
-  const progressId = showInfoNotice(`Preparing ${name}…`, [], { action: { label: 'Cancel', run: cancel } })
   try {
-    const html = await createSingleFile({ ...content, ...(await loadLecture?.()) })
-    if (isCanceled) return
+    const html = await withProgressNotice(`Preparing ${name}…`, async (progress) =>
+      createSingleFile({ ...content, ...(await loadLecture?.(progress)) }),
+    )
+    if (html === undefined) return
     downloadFile(name, 'text/html', html)
-    showInfoNotice(`Exported ${name}`, [`It opens ${description}.`, 'It works offline, but cannot run Python.'])
+    const lines = [`It opens ${description}.`, ...leftOut, 'It works offline, but cannot run Python.']
+    showInfoNotice(`Exported ${name}`, lines)
   } catch (error) {
     showErrorNotice(`Could not export ${name}`, [`The export failed: ${thrownErrorMessage(error)}`])
-  } finally {
-    useNotices.getState().dismiss(progressId)
   }
 }

@@ -73,6 +73,21 @@ export function isQuestionKind(kind: ScreenKind | undefined): boolean {
   return { plain: false, question: true, answer: false, task: false, problem: false }[kind ?? 'plain']
 }
 
+interface StopWithQuestions {
+  readonly optional?: boolean
+  readonly beats: readonly { readonly kind: ScreenKind }[]
+}
+
+/** Whether a key step follows a question and any other answers. Optional stops may lie between, as they are skipped. */
+export function isKeyStepAfterQuestion(stops: readonly StopWithQuestions[], stop: number, keyStep: number): boolean {
+  const earlier = stops.slice(0, stop)
+  const inStop = stops[stop]?.beats.slice(0, keyStep) ?? []
+  return [earlier, earlier.filter(({ optional }) => !optional)].some((shown) => {
+    const screens = [...shown.flatMap(({ beats }) => beats), ...inStop]
+    return isQuestionKind(screens.findLast(({ kind }) => kind !== 'answer')?.kind)
+  })
+}
+
 /** The key steps of a run come from its scenario, or from the lecture that shows it. */
 export const isLectureKeyStep = (keyStep: ScenarioKeyStep): keyStep is LectureKeyStep => 'kind' in keyStep
 

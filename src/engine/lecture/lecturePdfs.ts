@@ -12,17 +12,17 @@ export const listPdfPages = ({ sections }: Pick<LectureDocument, 'sections'>): P
 export const listPdfFiles = (lecture: Pick<LectureDocument, 'sections'>): string[] =>
   distinctItems(listPdfPages(lecture).map(({ file }) => file))
 
-const mapStops = (lecture: LectureDocument, change: (stops: readonly LectureStop[]) => LectureStop[]) => ({
+export type PdfStop = LectureStop & { readonly kind: 'pdf' }
+
+export const mapPdfStops = (lecture: LectureDocument, change: (stop: PdfStop) => PdfStop): LectureDocument => ({
   ...lecture,
-  sections: lecture.sections.map((section) => ({ ...section, stops: change(section.stops) })),
+  sections: lecture.sections.map((section) => ({
+    ...section,
+    stops: section.stops.map((stop) => (stop.kind === 'pdf' ? change(stop) : stop)),
+  })),
 })
 
 export const mapPdfPages = (
   lecture: LectureDocument,
   change: (pdf: PdfPageReference) => PdfPageReference,
-): LectureDocument =>
-  mapStops(lecture, (stops) => stops.map((stop) => (stop.kind === 'pdf' ? { ...stop, pdf: change(stop.pdf) } : stop)))
-
-/** A skipped page may hold solutions, and so may its title. */
-export const withoutSkippedPdfPages = (lecture: LectureDocument): LectureDocument =>
-  mapStops(lecture, (stops) => stops.filter(({ kind, optional }) => kind !== 'pdf' || !optional))
+): LectureDocument => mapPdfStops(lecture, (stop) => ({ ...stop, pdf: change(stop.pdf) }))

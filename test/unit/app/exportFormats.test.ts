@@ -3,10 +3,11 @@ import { PDFDict, PDFDocument, PDFName } from 'pdf-lib'
 import { PNG } from 'pngjs'
 import { expect, test } from 'vitest'
 import { encodeGif } from '../../../src/app/export/gif.ts'
-import { createLargePaletteImage, createPaletteImage, encodePalettePng } from '../../../src/app/export/paletteImage.ts'
+import { createLargePaletteImage, createPaletteImage } from '../../../src/app/export/paletteImage.ts'
 import { createHandoutPdf } from '../../../src/app/export/pdf/handoutPdf.ts'
 import { createSlidesPdf } from '../../../src/app/export/pdf/slidesPdf.ts'
 import { splitTextRangesAtLineBreaks, wrapTextToWidth } from '../../../src/app/export/pdf/wrapText.ts'
+import { wrapInPng } from '../../../src/app/export/png.ts'
 import { createSlideDeck } from '../../../src/app/export/slides.ts'
 import { LectureHtmlBuilder } from '../../../src/app/standalone/lectureHtml.ts'
 
@@ -99,7 +100,7 @@ test('a palette PNG keeps the fills exact, and a rare color among many shades of
   const grays = Array.from({ length: 256 }, (_, gray) => Array(2).fill([gray, gray, gray, 255])).flat()
   const fills = [...Array(20).fill([245, 246, 248, 255]), ...Array(20).fill([255, 255, 255, 255])]
   const data = Uint8ClampedArray.from([...fills, [200, 30, 40, 255], ...grays].flat())
-  const decoded = PNG.sync.read(Buffer.from(encodePalettePng(createPaletteImage({ data, width: 79, height: 7 }))))
+  const decoded = PNG.sync.read(Buffer.from(wrapInPng(createPaletteImage({ data, width: 79, height: 7 }))))
   expect([...decoded.data.subarray(0, 4 * 41)]).toEqual([...data.subarray(0, 4 * 41)])
   expect(Math.max(...data.map((value, i) => Math.abs(value - decoded.data[i])))).toBeLessThan(8)
 })
@@ -110,7 +111,7 @@ test('the browser’s compression gives the same palette image', async () => {
     width: 10,
     height: 6,
   }
-  const decoded = PNG.sync.read(Buffer.from(encodePalettePng(await createLargePaletteImage(pixels))))
+  const decoded = PNG.sync.read(Buffer.from(wrapInPng(await createLargePaletteImage(pixels))))
   expect([...decoded.data]).toEqual([...pixels.data])
 })
 

@@ -1,8 +1,10 @@
 import { ClipboardCheck, Download, Eye, FileDown, FileOutput, KeyRound, Link } from 'lucide-react'
 import { useEffect, useState } from 'react'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { Dialog } from '../../dialogs/Dialog.tsx'
 import { openLectureExport } from '../../export/openLectureExport.ts'
+import { listLeftOutParts } from '../../lecture/leftOutParts.ts'
 import { LinkRow } from '../../topic/LinkRow.tsx'
 import { openGrading } from '../results/openGrading.ts'
 import { openAsStudent } from '../student/openAsStudent.ts'
@@ -30,8 +32,8 @@ export function HandOutActions({ assignment, onAction }: { assignment: LectureDo
   return (
     <div className={styles.actions}>
       <small>
-        The students’ copy leaves out the answers, so also save the teacher’s file. Students can still find the answers
-        to prepared items elsewhere in Clusterscope.
+        The students’ copy leaves out {LIST_WITHOUT_SERIAL_COMMA.format(listLeftOutParts(assignment))}, so also save the
+        teacher’s file. Students can still find the answers to prepared items elsewhere in Clusterscope.
       </small>
       {prepared?.source !== assignment ? (
         <p role="status">Checking that every item can be graded…</p>

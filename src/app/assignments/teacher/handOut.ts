@@ -10,6 +10,7 @@ import { compressForUrl } from '../../../store/url/urlCompression.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
 import { formatTitleOrUntitled } from '../../lecture/editor/draftList.ts'
 import { USER_LECTURE_ID } from '../../lecture/lectureStore.ts'
+import { describeLeftOutParts } from '../../lecture/leftOutParts.ts'
 import { loadScenarioOfLectureStop } from '../../lecture/loadScenarioOfLectureStop.ts'
 import { toAbsoluteLink } from '../../routing/currentLink.ts'
 import { formatFileName } from '../../routing/downloadScenario.ts'
@@ -68,6 +69,7 @@ export function downloadAssignmentAsHtml(
   void downloadSingleFile(
     { title: formatTitleOrUntitled(assignment), lecture: studentCopy },
     describeStudentCopy(assignment),
+    { leftOut: describeLeftOutParts(assignment) },
   )
 }
 
@@ -81,7 +83,8 @@ export function copyStudentLink(assignment: LectureDocument, prepared: PreparedH
     showErrorNotice('This assignment is too large for a link', lines, offerDownload(download))
     return
   }
-  void copyToClipboardAndNotify('link', toAbsoluteLink(path), describeStudentCopy(assignment), download)
+  const leftOut = describeLeftOutParts(assignment)
+  void copyToClipboardAndNotify('link', toAbsoluteLink(path), describeStudentCopy(assignment), download, leftOut)
 }
 
 export function saveTeacherFile(assignment: LectureDocument): void {

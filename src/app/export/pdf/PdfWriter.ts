@@ -16,13 +16,13 @@ import { hasFormulaMarkup } from '../../../narration/story/formulaMarkup.ts'
 import { sumOverItems } from '../../../protocols/collections.ts'
 import { stripControlCharacters } from '../../../ui/dom/xml.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
-import { PdfPageCopier } from '../../pdf/PdfPageCopier.ts'
+import type { StudentPage } from '../../pdf/studentPage.ts'
+import { writeStudentPage } from '../../pdf/studentPdf.ts'
 import { formatFormulasAsText } from '../captureFormulas.ts'
-import { EXPORT_AUTHOR_NAME, type ExportedScreen } from '../exportedScreen.ts'
+import { EXPORT_AUTHOR_NAME } from '../exportedScreen.ts'
 import type { PaletteImage } from '../paletteImage.ts'
 import { EXPORT_COLORS, type PageRectangle } from '../slideLayout.ts'
 import { drawAsPdfMarkedContent, PdfStructure, type PdfTag } from './PdfStructure.ts'
-import { createPageForm, type PageForm } from './pageForm.ts'
 import { rasterizeTextWithFormulas } from './rasterizeFormulas.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
 import { PDF_LINE_HEIGHT, type PdfTextStyle, splitTextRangesAtLineBreaks, wrapTextToWidth } from './wrapText.ts'
@@ -40,7 +40,6 @@ export class PdfWriter {
   readonly #fonts: Readonly<Record<PdfTextStyle['font'], PDFFont>>
   readonly #structure: PdfStructure
   readonly #rasterizeText: TextRasterizer
-  readonly #copiers = new Map<Uint8Array, PdfPageCopier>()
 
   /** @param rasterizeText draws text with characters that the standard PDF fonts lack. */
   static async create(title: string, rasterizeText: TextRasterizer): Promise<PdfWriter> {
@@ -137,24 +136,12 @@ export class PdfWriter {
     return { height: size.height, draw }
   }
 
-  /** Copies a page of the lecturer's PDF into the file, for `importedPage`. */
-  async importPage({ bytes, page }: NonNullable<ExportedScreen['pdfPage']>): Promise<PageForm> {
-    const copier = this.#copiers.get(bytes) ?? (await PdfPageCopier.open(bytes, this.#file))
-    this.#copiers.set(bytes, copier)
-    return createPageForm(copier, page)
-  }
-
-  importedPage(form: PageForm, { width, height }: ElementSize, altText: string): PdfLayoutBlock {
-    const drawForm: PdfLayoutBlock['draw'] = (page, x, y) =>
-      page.pushOperators(
-        pushGraphicsState(),
-        concatTransformationMatrix(width / form.width, 0, 0, height / form.height, x, page.getHeight() - y - height),
-        drawObject(page.node.newXObject('Page', form.ref)),
-        popGraphicsState(),
-      )
-    const draw: PdfLayoutBlock['draw'] = (page, x, y) =>
-      this.#structure.addElement(page, 'Figure', () => drawForm(page, x, y), stripControlCharacters(altText))
-    return { height, draw }
+  importedPage(imported: StudentPage, size: ElementSize, altText: string): PdfLayoutBlock {
+    const draw: PdfLayoutBlock['draw'] = (page, x, y) => {
+      const drawPage = () => writeStudentPage(page, imported, { ...size, x, y })
+      this.#structure.addElement(page, 'Figure', drawPage, stripControlCharacters(altText))
+    }
+    return { height: size.height, draw }
   }
 
   /** Adds a thin frame, which shows the edge of a white slide on white paper. */

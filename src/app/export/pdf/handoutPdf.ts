@@ -75,9 +75,8 @@ async function createEntries(
     const position = `Screen ${number} of ${numbered.at(-1)?.number}`
     let slide: HandoutEntry
     if (pdfPage) {
-      const form = await writer.importPage(pdfPage)
-      const size = scaleToFit(form, { width: WIDTH, height: MAX_IMPORTED_PAGE_HEIGHT })
-      slide = [...write(position, STYLES.muted), writer.framed(writer.importedPage(form, size, altText), size.width)]
+      const size = scaleToFit(pdfPage.picture, { width: WIDTH, height: MAX_IMPORTED_PAGE_HEIGHT })
+      slide = [...write(position, STYLES.muted), writer.framed(writer.importedPage(pdfPage, size, altText), size.width)]
     } else if (picture) {
       slide = [
         ...write(`${position} · ${topic}`, STYLES.muted),

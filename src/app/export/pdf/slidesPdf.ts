@@ -1,4 +1,5 @@
 import type { PDFPage } from 'pdf-lib'
+import type { StudentPage } from '../../pdf/studentPage.ts'
 import { formatFormulasAsText } from '../captureFormulas.ts'
 import { type ExportedScreen, formatSpeakerNotes, numberScreens, scaleToFit } from '../exportedScreen.ts'
 import {
@@ -11,7 +12,6 @@ import {
 } from '../slideLayout.ts'
 import type { PdfTag } from './PdfStructure.ts'
 import { PdfWriter } from './PdfWriter.ts'
-import type { PageForm } from './pageForm.ts'
 import type { TextRasterizer } from './rasterizeText.ts'
 import type { PdfTextStyle } from './wrapText.ts'
 
@@ -31,7 +31,7 @@ export async function createSlidesPdf(
   const writer = await PdfWriter.create(title, rasterizeText)
   for (const screen of numberScreens(screens)) {
     const page = screen.pdfPage
-      ? addImportedPage(writer, await writer.importPage(screen.pdfPage), screen)
+      ? addImportedPage(writer, screen.pdfPage, screen)
       : await addSlidePage(writer, screen, screen.number)
     const notes = formatSpeakerNotes(screen)
     if (notes !== '') writer.addNotes(page, screen.hasFormulas ? await formatFormulasAsText(notes) : notes)
@@ -40,10 +40,14 @@ export async function createSlidesPdf(
 }
 
 /** The page keeps its own aspect ratio, so that a 4:3 page still fills a 4:3 projector. */
-function addImportedPage(writer: PdfWriter, form: PageForm, { headline, altText = headline }: ExportedScreen): PDFPage {
-  const size = scaleToFit(form, SLIDE_SIZE)
+function addImportedPage(
+  writer: PdfWriter,
+  imported: StudentPage,
+  { headline, altText = headline }: ExportedScreen,
+): PDFPage {
+  const size = scaleToFit(imported.picture, SLIDE_SIZE)
   const page = writer.addPage(size)
-  writer.importedPage(form, size, altText).draw(page, 0, 0)
+  writer.importedPage(imported, size, altText).draw(page, 0, 0)
   return page
 }
 

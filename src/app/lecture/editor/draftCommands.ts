@@ -19,8 +19,8 @@ export function chooseLocalFile(accept: string, onChoose: (file: File) => unknow
 /** The other formats are accepted so that the user gets advice, and not a file that cannot be chosen. */
 const SLIDE_FILE_TYPES = '.pdf,application/pdf,.pptx,.ppt,.key,.odp'
 
-function withPdfImporter(action: (importer: typeof import('./importPdf.ts')) => unknown): void {
-  import('./importPdf.ts').then(action).catch(reportLoadError)
+function withPdfImporter(action: (importer: typeof import('./importPdf.tsx')) => unknown): void {
+  import('./importPdf.tsx').then(action).catch(reportLoadError)
 }
 
 const importSlides = (file: File): void => withPdfImporter(({ importPdfs }) => importPdfs([file]))

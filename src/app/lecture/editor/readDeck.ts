@@ -1,65 +1,49 @@
 import { PDF_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import { readFileBytes } from '../../../store/loading/readTextFile.ts'
-import { showInfoNotice, useNotices } from '../../../store/notices.ts'
-import type { PdfPageText } from '../../pdf/pageText.ts'
-import { closePdf, countPdfPages, readPdfPage } from '../../pdf/pdfPages.ts'
+import { withProgressNotice } from '../../../store/withProgressNotice.ts'
+import { closePdf, countPdfPages, hashPictureOfPage, readPdfPage } from '../../pdf/pdfPages.ts'
 import { loadPdfBytes, namePdf, rememberPdf } from '../../pdf/pdfStorage.ts'
-import type { Deck } from './model/pdfStops.ts'
+import type { Deck, DeckPage } from './model/pdfStops.ts'
 
-const PAGES_PER_BATCH = 25
-
-/** Reads the text of every page, with a notice that shows the progress. Resolves to undefined if the user cancels. */
-export async function readDeck(file: string, name: string): Promise<Deck | undefined> {
-  let cancel = () => {}
-  const canceled = new Promise<undefined>((resolve) => {
-    cancel = () => resolve(undefined)
-  })
-  let noticeId = 0
-  const report = (...lines: string[]) => {
-    noticeId = showInfoNotice(`Reading ${name}…`, lines, {
-      isPersistent: true,
-      action: { label: 'Cancel', run: cancel },
-    })
-  }
-  const unlessCanceled = async <Result>(work: Promise<Result>) => {
-    const result = await Promise.race([canceled, work])
-    if (result === undefined) closePdf(file)
-    return result
-  }
-  try {
-    report()
-    const count = await unlessCanceled(countPdfPages(file))
-    if (count === undefined) return undefined
-    const pages: PdfPageText[] = []
-    while (pages.length < count) {
-      report(`${pages.length} of ${count} pages`)
-      const numbers = Array.from(
-        { length: Math.min(PAGES_PER_BATCH, count - pages.length) },
-        (_, i) => pages.length + i + 1,
-      )
-      const batch = await unlessCanceled(Promise.all(numbers.map((page) => readPdfPage({ file, page }))))
-      if (batch === undefined) return undefined
-      pages.push(...batch)
-    }
-    return { file, pages }
-  } finally {
-    useNotices.getState().dismiss(noticeId)
-  }
-}
+/** Text is read quickly, but each picture needs several MB while it is drawn. */
+const PAGES_PER_BATCH = { text: 25, pictures: 2 } as const
 
 /**
- * Reads a PDF that the user has chosen. Throws an error with a message for the user.
+ * Reads the text of every page, with a notice that shows the progress. Resolves to undefined if the user cancels.
  *
- * @param otherFiles the PDFs that the lecture keeps, which count toward the size limit.
+ * @param comparesPictures whether to draw each page too, for its `pictureHash`.
  */
-export async function readDeckFile(chosen: File, otherFiles: readonly string[]): Promise<Deck | undefined> {
+export async function readDeck(file: string, name: string, comparesPictures = false): Promise<Deck | undefined> {
+  const readPage = async (page: number): Promise<DeckPage> => ({
+    ...(await readPdfPage({ file, page })),
+    ...(comparesPictures && { pictureHash: await hashPictureOfPage({ file, page }) }),
+  })
+  const batchSize = PAGES_PER_BATCH[comparesPictures ? 'pictures' : 'text']
+  const deck = await withProgressNotice(`Reading ${name}…`, async ({ signal, onProgress }) => {
+    const count = await countPdfPages(file)
+    const pages: DeckPage[] = []
+    while (pages.length < count && !signal.aborted) {
+      onProgress(pages.length, count)
+      const numbers = Array.from({ length: Math.min(batchSize, count - pages.length) }, (_, i) => pages.length + i + 1)
+      pages.push(...(await Promise.all(numbers.map(readPage))))
+    }
+    return { file, pages }
+  })
+  if (deck === undefined) closePdf(file)
+  return deck
+}
+
+/** Reads a PDF that the user has chosen. Throws an error with a message for the user. */
+export async function readDeckFile(chosen: File): Promise<Deck | undefined> {
   const bytes = await readFileBytes(chosen, PDF_LIMITS.bytes)
   const file = namePdf(bytes)
-  const others = await Promise.all(
-    otherFiles.filter((other) => other !== file).map((other) => loadPdfBytes(other).catch(() => [])),
-  )
-  if (others.reduce((sum, { length }) => sum + length, bytes.length) > PDF_LIMITS.bytes)
-    throw new Error(`The PDFs of one lecture can have at most ${PDF_LIMITS.bytes / 1e6} MB together.`)
   rememberPdf(file, bytes)
   return readDeck(file, chosen.name)
+}
+
+/** Throws an error with a message for the user if the PDFs of one lecture would be too large. */
+export async function checkTotalSize(files: readonly string[]): Promise<void> {
+  const pdfs = await Promise.all([...new Set(files)].map((file) => loadPdfBytes(file).catch(() => [])))
+  if (pdfs.reduce((sum, { length }) => sum + length, 0) > PDF_LIMITS.bytes)
+    throw new Error(`The PDFs of one lecture can have at most ${PDF_LIMITS.bytes / 1e6} MB together.`)
 }

@@ -1,9 +1,10 @@
-import { isStudentCopy, type LectureDocument } from '../../../engine/lecture/lecture.ts'
+import { isStudentCopy, type LectureDocument, type LectureScreen } from '../../../engine/lecture/lecture.ts'
 import { listPdfFiles } from '../../../engine/lecture/lecturePdfs.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
-import { showErrorNotice, showInfoNotice, useNotices } from '../../../store/notices.ts'
+import { showErrorNotice } from '../../../store/notices.ts'
 import { MAX_LINK_LENGTH } from '../../../store/url/link.ts'
 import type { PageRoute } from '../../../store/view.ts'
+import { withProgressNotice } from '../../../store/withProgressNotice.ts'
 import { copyStudentLink, downloadAssignmentAsHtml, prepareHandOut } from '../../assignments/teacher/handOut.ts'
 import { isOwnAssignment } from '../../assignments/teacher/isOwnAssignment.ts'
 import { toAbsoluteLink } from '../../routing/currentLink.ts'
@@ -11,14 +12,14 @@ import { copyToClipboardAndNotify, HAS_NOTES_INSIDE_FILE, offerDownload } from '
 import { downloadSingleFile } from '../../standalone/downloadSingleFile.ts'
 import { FILE_LECTURE_NAME } from '../../standalone/singleFileHtml.ts'
 import { formatTitleOrUntitled } from '../editor/draftList.ts'
-import { packLecture } from '../lectureFiles.ts'
+import { packStudentLecture } from '../lectureFiles.ts'
 import { findIncludedLectureName } from '../lectureOfFile.ts'
-import { withoutSpeakerNotes } from '../speakerNotes.ts'
+import { findLectureStopOfScreen } from '../lectureStore.ts'
+import { describeLeftOutParts } from '../leftOutParts.ts'
 import { formatScreenSuffix } from './screenPaths.ts'
 import { createLectureIdWithPdfs, findShareableLectureId } from './shareableLectureId.ts'
 
-const describeCopyWithoutNotes = (lecture: LectureDocument): string =>
-  `a copy of “${formatTitleOrUntitled(lecture)}” without the speaker notes${listPdfFiles(lecture).length > 0 ? ' and the skipped pages' : ''}`
+const describeCopy = (lecture: LectureDocument): string => `a copy of “${formatTitleOrUntitled(lecture)}”`
 
 /** Copies the students' link to a lecture. If no link is suitable, offers a file instead. */
 export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
@@ -28,13 +29,10 @@ export function copyLectureLink(lecture: LectureDocument, suffix = ''): void {
   }
   const id = findShareableLectureId(lecture)
   if (id !== undefined || listPdfFiles(lecture).length === 0) return copyLinkWithId(lecture, id, suffix)
-  const progressId = showInfoNotice('Preparing the link…', [], { isPersistent: true })
-  void createLectureIdWithPdfs(lecture)
-    .then(
-      (packedId) => copyLinkWithId(lecture, packedId, suffix),
-      (error) => showErrorNotice('Could not create the link', [thrownErrorMessage(error)]),
-    )
-    .finally(() => useNotices.getState().dismiss(progressId))
+  withProgressNotice('Preparing the link…', async (progress) => {
+    const packedId = await createLectureIdWithPdfs(lecture, progress)
+    if (!progress.signal.aborted) copyLinkWithId(lecture, packedId, suffix)
+  }).catch((error) => showErrorNotice('Could not create the link', [thrownErrorMessage(error)]))
 }
 
 function copyLinkWithId(lecture: LectureDocument, id: string | undefined, suffix: string): void {
@@ -45,13 +43,21 @@ function copyLinkWithId(lecture: LectureDocument, id: string | undefined, suffix
   }
   // A lecture that comes with the app is open to every visitor, and its link has only its name.
   const isPublic = findIncludedLectureName(lecture) !== undefined && !HAS_NOTES_INSIDE_FILE
-  const description = isPublic ? `“${formatTitleOrUntitled(lecture)}”` : describeCopyWithoutNotes(lecture)
-  void copyToClipboardAndNotify('link', toAbsoluteLink(`/${id}${suffix}`), description, download)
+  const description = isPublic ? `“${formatTitleOrUntitled(lecture)}”` : describeCopy(lecture)
+  const leftOut = isPublic ? [] : describeLeftOutParts(lecture)
+  void copyToClipboardAndNotify('link', toAbsoluteLink(`/${id}${suffix}`), description, download, leftOut)
+}
+
+/** Students do not get an unticked stop, so its link opens the overview. */
+export function copyLinkToScreen(lecture: LectureDocument, screen: LectureScreen, isStudying: boolean): void {
+  const isLeftOut = findLectureStopOfScreen(lecture, screen)?.optional && findIncludedLectureName(lecture) === undefined
+  copyLectureLink(lecture, isLeftOut ? '' : formatScreenSuffix(lecture, screen, isStudying))
 }
 
 /** Copies the students' link to an overview, or to a screen that has no figure. */
 export function copyLinkToLecturePage(page: Extract<PageRoute, { kind: 'lecture' | 'section' }>): void {
-  copyLectureLink(page.lecture, page.kind === 'section' ? formatScreenSuffix(page.lecture, page.screen, false) : '')
+  if (page.kind === 'section') copyLinkToScreen(page.lecture, page.screen, false)
+  else copyLectureLink(page.lecture)
 }
 
 /** Downloads the whole app with the students' version of a lecture or an assignment. `suffix` names its first screen. */
@@ -62,5 +68,8 @@ export async function downloadLectureAsHtml(lecture: LectureDocument, suffix = '
     title: formatTitleOrUntitled(lecture),
     startPath: suffix ? `/${FILE_LECTURE_NAME}${suffix}` : undefined,
   }
-  await downloadSingleFile(content, describeCopyWithoutNotes(lecture), () => packLecture(withoutSpeakerNotes(lecture)))
+  await downloadSingleFile(content, describeCopy(lecture), {
+    leftOut: describeLeftOutParts(lecture),
+    loadLecture: (progress) => packStudentLecture(lecture, progress),
+  })
 }

@@ -3,12 +3,11 @@ import { addHistoryEntry, writeCurrentViewToUrl } from '../../routing/links.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
 import { getPathFromUrl } from '../../routing/UrlWriter.ts'
 import { leaveLecture, useLecture } from '../lectureStore.ts'
-import { copyLectureLink } from '../routing/lectureLink.ts'
-import { formatScreenSuffix } from '../routing/screenPaths.ts'
+import { copyLinkToScreen } from '../routing/lectureLink.ts'
 
 export function copyLinkToStudiedScreen(): void {
   const { lecture, screen } = useLecture.getState()
-  if (lecture && screen) copyLectureLink(lecture, formatScreenSuffix(lecture, screen, true))
+  if (lecture && screen) copyLinkToScreen(lecture, screen, true)
 }
 
 export const openOverviewOfStudiedLecture = (): void => navigateToPath(`/${useLecture.getState().id}`)

@@ -17,6 +17,7 @@ const deckOf = (file, titles) => ({
   file,
   pages: [...titles].map((title, i) => ({
     title,
+    pictureHash: title,
     lines: [title, `word${title} text${title}`, `${i + 1} / ${titles.length}`],
   })),
 })
@@ -60,12 +61,41 @@ describe('replacing the PDF', () => {
     expect(replace('AB', 'AB', 'A', withNotes).outline).toMatch(/^A\(.+ 2\)$/)
   })
 
-  test('never shows the rewritten version of a skipped page', () => {
-    const skipB = (stop) => ({ ...stop, optional: stop.title === 'B' })
+  const skipB = (stop) => ({ ...stop, optional: stop.title === 'B' })
+
+  test('skips every new page if the lecture leaves out a page', () => {
     expect(replace('ABC', 'ABC', 'ABXC', skipB).outline).toBe('A(B)(X)C')
-    expect(replace('ABC', 'ABC', 'XABCY', skipB).outline).toBe('XA(B)CY')
+    expect(replace('ABC', 'ABC', 'XABCY', skipB).outline).toBe('(X)A(B)C(Y)')
     expect(replace('ABC', 'ABC', 'AXC', skipB).outline).toBe('A(X)C')
     expect(replace('ABC', 'AC', 'AXC').outline).toBe('A(X)C')
+  })
+
+  function redraw(outline, pictures, change = skipB) {
+    const old = deckOf('old.pdf', 'ABC')
+    const stops = createPageStops(old).filter(({ title }) => outline.includes(title))
+    const draft = createLectureDraft({ ...EMPTY_LECTURE, sections: [{ title: 'Slides', stops: stops.map(change) }] })
+    const pages = old.pages.map((page, i) => ({ ...page, pictureHash: pictures[i] }))
+    const { draft: replaced, unconfirmed } = replaceDeck(draft, old, { file: 'new.pdf', pages })
+    const shown = listDraftStops(replaced).flatMap(({ pdf, optional }) => (optional ? [] : pdf.page))
+    return { shown, unconfirmed: unconfirmed.map(({ pdf, before }) => [pdf.page, before]) }
+  }
+
+  test('a page has changed if its picture has, even with the same text', () => {
+    const unconfirmed = [
+      [2, 'skipped'],
+      [3, 'shown'],
+    ]
+    expect(redraw('ABC', 'Axy')).toEqual({ shown: [1], unconfirmed })
+    expect(redraw('ABC', []).shown).toEqual([])
+    expect(redraw('AC', 'AxC')).toEqual({ shown: [1, 3], unconfirmed: [[2, undefined]] })
+  })
+
+  test('a skipped picture stays skipped where the text says otherwise', () => {
+    expect(redraw('ABC', 'BAC')).toEqual({ shown: [2, 3], unconfirmed: [] })
+  })
+
+  test('asks nothing if the lecture shows every page', () => {
+    expect(redraw('ABC', 'xyz', (stop) => stop)).toEqual({ shown: [1, 2, 3], unconfirmed: [] })
   })
 
   test('tells apart the steps of an animated slide, and finds an edited page', () => {

@@ -11,10 +11,14 @@ import {
   type LectureWithOptionalIds,
   withLectureIds,
 } from '../../../../engine/lecture/lectureIds.ts'
-import { isItemKind, type LectureKeyStep, type LectureTask } from '../../../../engine/lecture/lectureKeyStep.ts'
+import {
+  isItemKind,
+  isKeyStepAfterQuestion,
+  type LectureKeyStep,
+  type LectureTask,
+} from '../../../../engine/lecture/lectureKeyStep.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
 import { fillInSubjectsOfStop } from '../../../../loading/fillInSubjects.ts'
-import { isKeyStepAfterQuestion } from '../../../../loading/lectureKeyStepErrors.ts'
 import type { AnswerFields } from './answerKinds.ts'
 
 /** The ID of a section, stop or key step. In the editor, every key step has an ID, but files keep it only for questions, tasks and an assignment's problems. */

@@ -54,8 +54,16 @@ function alignInOrder(similarities: readonly number[][], newCount: number): Map<
   return pairs
 }
 
-/** Maps the number of each page of a PDF to its number in a new version. A page that was not found has no entry. */
-export function matchPages(before: PageTexts, after: PageTexts): Map<number, number> {
+/**
+ * Maps the number of each page of a PDF to its number in a new version. A page that was not found has no entry.
+ *
+ * @param certainPairs the indexes of pages that are known to be the same.
+ */
+export function matchPages(
+  before: PageTexts,
+  after: PageTexts,
+  certainPairs: readonly (readonly [number, number])[] = [],
+): Map<number, number> {
   const words = withoutCommonWords([...before, ...after].map(listWords))
   const [oldPages, newPages] = [words.slice(0, before.length), words.slice(before.length)]
   const similarities = oldPages.map((a) => newPages.map((b) => measureSimilarity(a, b)))
@@ -66,6 +74,7 @@ export function matchPages(before: PageTexts, after: PageTexts): Map<number, num
     pairs.set(i, j)
     taken.add(j)
   }
+  for (const [i, j] of certainPairs) pair(i, j)
   // A page whose words are unique and unchanged is found wherever it is.
   for (const [i, row] of similarities.entries()) {
     const j = row.indexOf(1)

@@ -1,12 +1,24 @@
+import type { PdfPageReference } from '../../../../engine/lecture/lecture.ts'
 import { PDF_PAGE_SCREEN } from '../../../../engine/lecture/lecturePdfs.ts'
 import type { PdfPageText } from '../../../pdf/pageText.ts'
-import { createDraftLectureStop, type DraftLectureStop, type LectureDraft, listDraftStops } from './lectureDraft.ts'
+import {
+  createDraftLectureStop,
+  type DraftItemId,
+  type DraftLectureStop,
+  type LectureDraft,
+  listDraftStops,
+} from './lectureDraft.ts'
 import { matchPages } from './matchPages.ts'
+
+export interface DeckPage extends PdfPageText {
+  /** Undefined if the page has not been drawn. It then counts as changed. */
+  readonly pictureHash?: string
+}
 
 /** A PDF whose pages have been read. */
 export interface Deck {
   readonly file: string
-  readonly pages: readonly PdfPageText[]
+  readonly pages: readonly DeckPage[]
 }
 
 const titleOfPage = ({ pages }: Deck, page: number): string => pages[page - 1]?.title || `Page ${page}`
@@ -21,11 +33,19 @@ const createPageStop = (deck: Deck, page: number): DraftLectureStop =>
 
 export const createPageStops = (deck: Deck): DraftLectureStop[] => deck.pages.map((_, i) => createPageStop(deck, i + 1))
 
+/** A page that stays skipped until the teacher has seen its picture and ticked it. */
+export interface UnconfirmedPage {
+  readonly stopId: DraftItemId
+  readonly pdf: PdfPageReference
+  /** The state of the page's earlier version. A new page has none. */
+  readonly before?: 'shown' | 'skipped'
+}
+
 export interface DeckReplacement {
   readonly draft: LectureDraft
   readonly addedPages: readonly number[]
-  /** The number of added pages that are skipped, because they may belong to a page that the lecturer had left out. */
-  readonly skippedCount: number
+  /** The changed and new pages, if the lecture leaves out any page. They are skipped in `draft`. */
+  readonly unconfirmed: readonly UnconfirmedPage[]
   /** The pages that the new PDF does not have, each with the stops that followed it. */
   readonly unplaced: readonly { readonly page: DraftLectureStop; readonly followers: readonly DraftLectureStop[] }[]
 }
@@ -57,31 +77,23 @@ const createStopForNotes = ({ id, beats }: DraftLectureStop, page: number): Draf
   beats,
 })
 
-/**
- * Returns whether a new page may show what the lecturer had left out, such as one more step of a solution. That is
- * possible if the page has the title of such a page or adjoins it, or if such a page was not found.
- */
-function createSecrecyTest(
-  draft: LectureDraft,
-  old: Deck,
-  next: Deck,
-  matches: ReadonlyMap<number, number>,
-): (page: number) => boolean {
-  const shown = new Set(
-    listDraftStops(draft).map(({ pdf, optional }) => !optional && pdf?.file === old.file && pdf.page),
-  )
-  const leftOut = old.pages.map((_, i) => i + 1).filter((page) => !shown.has(page))
-  const known = [...matches.values()]
-  return (page) => {
-    const neighbors = [
-      Math.max(...known.filter((other) => other < page)),
-      Math.min(...known.filter((other) => other > page)),
-    ]
-    return leftOut.some((secret) => {
-      const moved = matches.get(secret)
-      return moved === undefined || neighbors.includes(moved) || titleOfPage(old, secret) === titleOfPage(next, page)
-    })
-  }
+/** Whether the lecture skips any page, or lacks one of the pages of this PDF. */
+export function leavesOutPages(draft: LectureDraft, file: string, pageCount: number): boolean {
+  const stops = listDraftStops(draft)
+  const included = new Set(stops.flatMap(({ pdf }) => (pdf?.file === file ? pdf.page : [])))
+  return included.size < pageCount || stops.some(({ pdf, optional }) => pdf && optional)
+}
+
+/** Maps the number of each page to its number in a new version. A unique picture is better evidence than the text. */
+export function matchDecks(old: Deck, next: Deck): Map<number, number> {
+  const groupByPicture = ({ pages }: Deck) => Map.groupBy(pages.keys(), (i) => pages[i]?.pictureHash)
+  const newIndexes = groupByPicture(next)
+  const samePictures = [...groupByPicture(old)].flatMap(([hash, [i = 0, ...others]]) => {
+    const [j, ...newOthers] = (hash !== undefined && newIndexes.get(hash)) || []
+    return j === undefined || others.length + newOthers.length > 0 ? [] : [[i, j] as const]
+  })
+  const listTexts = ({ pages }: Deck) => pages.map(({ lines }) => lines)
+  return matchPages(listTexts(old), listTexts(next), samePictures)
 }
 
 /**
@@ -89,21 +101,30 @@ function createSecrecyTest(
  * of the new PDF, unless the lecturer has reordered them.
  */
 export function replaceDeck(draft: LectureDraft, old: Deck, next: Deck): DeckReplacement {
-  const matches = matchPages(
-    old.pages.map(({ lines }) => lines),
-    next.pages.map(({ lines }) => lines),
-  )
+  const matches = matchDecks(old, next)
   const newPageOf = ({ page }: StopGroup) => matches.get(page ?? 0) ?? 0
   const sections = draft.sections.map(({ stops }) => groupByPage(stops, old.file))
   const found = sections.flat().filter(newPageOf)
   const isReordered = found.some(({ page = 0 }, i) => page < (found[i - 1]?.page ?? 0))
   const ordered = isReordered ? found : found.toSorted((a, b) => newPageOf(a) - newPageOf(b))
 
-  const mayBeSecret = createSecrecyTest(draft, old, next, matches)
-  const known = new Set(matches.values())
-  const added = createPageStops(next).flatMap((stop, i) =>
-    known.has(i + 1) ? [] : { ...stop, ...(mayBeSecret(i + 1) && { optional: true }) },
+  // Text cannot tell an exercise from its solution, so only the teacher can say that a changed page is safe to show.
+  const needsConfirmation = leavesOutPages(draft, old.file, old.pages.length)
+  const unconfirmed: UnconfirmedPage[] = []
+  function skipUntilConfirmed(stop: DraftLectureStop, before?: UnconfirmedPage['before']): DraftLectureStop {
+    if (!needsConfirmation || !stop.pdf) return stop
+    unconfirmed.push({ stopId: stop.id, pdf: stop.pdf, ...(before && { before }) })
+    return { ...stop, optional: true }
+  }
+  const isUnchanged = (oldPage: number): boolean => {
+    const picture = old.pages[oldPage - 1]?.pictureHash
+    return picture !== undefined && picture === next.pages[(matches.get(oldPage) ?? 0) - 1]?.pictureHash
+  }
+  // A page that the lecturer has removed stays out, unless it has changed.
+  const known = new Set(
+    [...matches].flatMap(([from, to]) => (isUnchanged(from) || found.some(({ page }) => page === from) ? to : [])),
   )
+  const added = createPageStops(next).flatMap((stop, i) => (known.has(i + 1) ? [] : skipUntilConfirmed(stop)))
   // A new page goes behind the nearest earlier page of the lecture, or else before the first page.
   const addedAfter = Map.groupBy(added, ({ pdf }) =>
     Math.max(0, ...found.map(newPageOf).filter((other) => other < (pdf?.page ?? 0))),
@@ -125,7 +146,9 @@ export function replaceDeck(draft: LectureDraft, old: Deck, next: Deck): DeckRep
     const title = stop.title === titleOfPage(old, stop.pdf.page) ? titleOfPage(next, page) : stop.title
     const earlier = waiting.splice(0, waiting.length, ...(addedAfter.get(page) ?? []))
     addedAfter.delete(page)
-    return [...earlier, { ...stop, title, pdf: { file: next.file, page } }, ...followers]
+    const moved = { ...stop, title, pdf: { file: next.file, page } }
+    const before = stop.optional ? 'skipped' : 'shown'
+    return [...earlier, isUnchanged(stop.pdf.page) ? moved : skipUntilConfirmed(moved, before), ...followers]
   }
   const rebuildSection = (groups: readonly StopGroup[] = []) => [
     ...groups.flatMap(rebuild),
@@ -137,7 +160,7 @@ export function replaceDeck(draft: LectureDraft, old: Deck, next: Deck): DeckRep
       sections: draft.sections.map((section, i) => ({ ...section, stops: rebuildSection(sections[i]) })),
     },
     addedPages: added.flatMap(({ pdf }) => pdf?.page ?? []),
-    skippedCount: added.filter(({ optional }) => optional).length,
+    unconfirmed: unconfirmed.toSorted((a, b) => a.pdf.page - b.pdf.page),
     unplaced: sections
       .flat()
       .flatMap((group) => (group.stop && !newPageOf(group) ? { page: group.stop, followers: group.followers } : [])),
