@@ -3,6 +3,7 @@ import { serializeScenarioAction } from '../../narration/story/editDescription.t
 import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../loading/builtInScenarios.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showInfoNotice } from '../notices.ts'
+import { firstStepChangedByUser } from './firstStepChangedByUser.ts'
 import { builtInScenarioNameOf, type SessionSnapshot } from './openRun.ts'
 
 const NEVER_SENT = 'These actions applied to messages that are never sent with the new settings.'
@@ -53,7 +54,10 @@ function listActionsOfUser(opened: SessionSnapshot, shown: Scenario): readonly S
   const name = builtInScenarioNameOf(opened)
   if (name === undefined) return shown.actions
   // A changed lesson also runs if its original has failed to load.
-  return [...findActionsAddedByUser(shown, getCachedBuiltInScenario(name) ?? opened.scenario).values()]
+  const added = findActionsAddedByUser(shown, getCachedBuiltInScenario(name) ?? opened.scenario)
+  // A control such as the quorum sliders writes a new script with its key steps. That script is not the user's work.
+  const changedAtStep = shown.beats ? firstStepChangedByUser(opened) : 0
+  return [...added.values()].filter(({ at_step = Infinity }) => at_step + 1 >= changedAtStep)
 }
 
 function hasActionsInOtherBranches({ tree, branch }: SessionSnapshot): boolean {

@@ -3,6 +3,7 @@ import { createStableRingScenario } from '../../../src/labs/chord/settings/custo
 import { createScenarioFromText } from '../../../src/labs/mapreduce/textScenario.ts'
 import { createReplicaCountEditor } from '../../../src/labs/quorum/actions/replicaCountEditor.ts'
 import { withQuorumConfig } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { rerunWorstCaseWithQuorumSizes } from '../../../src/labs/quorum/sliders/sliderRun.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
@@ -213,6 +214,15 @@ describe('an edit after the user’s actions', () => {
     await recorded()
     await changeSeed()
     expect(notice()).toMatchInlineSnapshot(`"Your other branches were removed"`)
+  })
+
+  test('does not count the drops that the quorum sliders create as the user’s', async () => {
+    await openBuiltIn('quorum-sliders')
+    for (const sizes of [{ n: 5, w: 1 }, { w: 3 }, { w: 5 }, { n: 3, w: 2 }]) {
+      rerunWorstCaseWithQuorumSizes(sizes)
+      await recorded()
+      expect(notice()).toBeUndefined()
+    }
   })
 
   test('says nothing if it removes only the lesson’s own actions', async () => {
