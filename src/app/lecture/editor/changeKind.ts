@@ -23,6 +23,6 @@ export function changeKindWithNotice(id: DraftItemId, change: (draft: LectureDra
   const after = readWorkOfKind(id)
   const unused = Object.keys(before).filter((name) => before[name] && before[name] !== after[name])
   if (unused.length === 0) return
-  const hint = 'To restore your work, choose the previous kind before you close this draft.'
+  const hint = 'Switch back now to restore your work.'
   showDraftNotice(`Removed ${unused.join(' and ')}`, [hint], { label: 'Undo', run: undoDraftEdit })
 }
