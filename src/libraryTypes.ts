@@ -353,7 +353,7 @@ export interface ClassGrades {
     readonly files: readonly string[]
   }[]
   /** The students of the class list who have no hand-in. Absent without a class list. */
-  readonly missing?: readonly { readonly name: string; readonly id?: string }[]
+  readonly missing?: readonly { readonly name: string; readonly id?: string; readonly status?: string }[]
   /** One sentence for each decision that no longer applies. Absent if there are none. */
   readonly lapsed?: readonly string[]
   /** For the teacher only: the code tasks whose hidden input is missing or public. Absent if there are none. */

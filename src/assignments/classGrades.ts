@@ -45,6 +45,11 @@ export function toClassGrades(assignment: LectureDocument, marks: ClassMarks): C
   const cases = marks.cases
     .filter(({ decision }) => decision === undefined)
     .map(({ kind, text, handIns }) => ({ kind, text, files: handIns.map(({ file }) => file) }))
+  const missing = marks.missing.map(({ name, id, unknownStatus }) => ({
+    name,
+    ...(id !== undefined && { id }),
+    ...(unknownStatus && { status: unknownStatus }),
+  }))
   const ungraded = marks.ungraded.map(({ name, id, problem, files }) => ({
     ...(name !== undefined && { name }),
     ...(id !== undefined && { id }),
@@ -57,7 +62,7 @@ export function toClassGrades(assignment: LectureDocument, marks: ClassMarks): C
     ...(replaced.length > 0 && { replaced }),
     ...(cases.length > 0 && { cases }),
     ...(ungraded.length > 0 && { ungraded }),
-    ...(roster && { missing: marks.missing.map(({ name, id }) => ({ name, ...(id !== undefined && { id }) })) }),
+    ...(roster && { missing }),
     ...(lapsed.length > 0 && { lapsed }),
     ...(warnings.length > 0 && { warnings }),
   }

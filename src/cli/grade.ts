@@ -151,8 +151,10 @@ function listResultWarnings({
     ...ungraded.map((one) => `${formatNameAndId(one)} has no score. ${one.problem}: ${one.files.join(', ')}`),
     ...missing.map((one) => `${formatNameAndId(one)} has no hand-in.`),
     ...students.flatMap(({ id, late }) => (late ? `${id} handed in late.` : [])),
-    ...[...Map.groupBy(students, ({ status }) => status)].flatMap(([status, group]) =>
-      status ? `The class list has the status “${status}” for ${group.map(({ id }) => id).join(', ')}.` : [],
+    ...[...Map.groupBy([...students, ...missing], ({ status }) => status)].flatMap(([status, group]) =>
+      status
+        ? `The class list has the status “${status}” for ${group.map(({ id, name }) => id ?? name).join(', ')}.`
+        : [],
     ),
     ...students.flatMap(({ file, items }) =>
       items.flatMap(({ id, undecided, reason }) => (undecided ? `${file}: ${id} is undecided. ${reason}` : [])),

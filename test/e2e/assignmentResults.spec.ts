@@ -223,12 +223,14 @@ test('no typed text or click is lost, and the page says which decisions are safe
   await test.step('closing the dialog applies an adjustment, or reports and keeps an incomplete one', async () => {
     await gradingPage.adjustBy(await openStudent(page, 's1')).fill('-2')
     await page.keyboard.press('Escape')
-    await expect(page.getByText('Could not apply the adjustment for s1')).toBeVisible()
+    const notice = page.getByText('Could not apply the adjustment for s1')
+    await expect(notice).toBeVisible()
     const dialog = await openStudent(page, 's1')
     await expect(gradingPage.adjustBy(dialog)).toHaveValue('-2')
     await gradingPage.adjustmentReason(dialog).fill('Late')
     await page.keyboard.press('Escape')
     await expect.poll(() => readScores(page)).toEqual({ s1: s1 - 1 })
+    await expect(notice).toBeHidden()
   })
   await test.step('the page offers a file, and reminds the teacher until it holds every decision', async () => {
     await expect(gradingPage.storageStatus(page)).toContainText('the browser may delete them')

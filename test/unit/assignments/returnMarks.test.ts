@@ -319,6 +319,8 @@ describe('files for the platform', () => {
     const list = roster(english().replace('Submitted for grading - 2 hours late', status))
     const { students } = toClassGrades(HOMEWORK, await mark([moodle(1, 's1'), moodle(2, 's2')], { roster: list }))
     expect(students.map((one) => one.status)).toEqual([undefined, status])
+    const { missing } = toClassGrades(HOMEWORK, await mark([moodle(1, 's1')], { roster: list }))
+    expect(missing?.map((one) => one.status)).toEqual([status, undefined])
   })
 
   test('a grade that Moodle has locked gets a warning', async () => {

@@ -61,9 +61,10 @@ export function MissingStudents({ missing }: { missing: readonly RosterStudent[]
         <h2>{formatCountWithSeparators(missing.length, 'student has', 'students have')} no hand-in that counts</h2>
         <LongList
           entries={missing}
-          render={({ name, id }) => (
+          render={({ name, id, unknownStatus }) => (
             <>
-              <bdi>{name}</bdi> <bdi className={styles.code}>{id}</bdi>
+              <bdi>{name}</bdi> <bdi className={styles.code}>{id}</bdi>{' '}
+              {unknownStatus && <StatusLabels labels={[{ text: unknownStatus }]} />}
             </>
           )}
         />

@@ -1,14 +1,14 @@
 import { useEffect, useEffectEvent, useState } from 'react'
 import { create } from 'zustand'
-import { showErrorNotice } from '../../../store/notices.ts'
+import { showErrorNotice, useNotices } from '../../../store/notices.ts'
 import { useGrading } from './gradingStore.ts'
 
 interface PendingInput {
   readonly typed: unknown
   /** The reason why the input is not accepted. */
   readonly error?: string
-  /** Whether a notice has reported the error. */
-  readonly isReported?: boolean
+  /** The notice that has reported the error. */
+  readonly noticeId?: number
 }
 
 /** The input that is typed but not applied, by assignment and field. It outlasts its field, such as in a closed dialog. */
@@ -20,6 +20,8 @@ const askBeforeLeaving = (event: Event) => event.preventDefault()
 
 function setPendingInput(key: string, input: PendingInput | undefined): void {
   const inputs = new Map(usePendingInputs.getState())
+  const noticeId = inputs.get(key)?.noticeId
+  if (noticeId !== undefined && noticeId !== input?.noticeId) useNotices.getState().dismiss(noticeId)
   if (input) inputs.set(key, input)
   else inputs.delete(key)
   usePendingInputs.setState(inputs, true)
@@ -69,9 +71,9 @@ export function useTypedInput<Typed>(
   const commitOrReport = useEffectEvent(() => {
     commit()
     const input = usePendingInputs.getState().get(key)
-    if (input?.error === undefined || input.isReported) return
-    setPendingInput(key, { ...input, isReported: true })
-    showErrorNotice(`Could not apply ${subject}`, [input.error, 'Open the field again to correct or delete your text.'])
+    if (input?.error === undefined || input.noticeId !== undefined) return
+    const lines = [input.error, 'Open the field again to correct or delete your text.']
+    setPendingInput(key, { ...input, noticeId: showErrorNotice(`Could not apply ${subject}`, lines) })
   })
   useEffect(() => () => commitOrReport(), [])
   return {
