@@ -3,16 +3,16 @@ import { toModulePath } from './modulePath.ts'
 
 /** The modules that may join the chunk `page`. The others belong to one lab or to a page that is loaded on demand. */
 const SHARED_SOURCE =
-  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|diagram\/(?:TimeChart|timeChartSpacing|timeAxis)|exercise|page\/(?:use(?:Url|Page)State|useOmittedDetail|PageTimeline|CalculatorPage)|code-editor|formula\/formulaRuns)|store\/drafts\/CodeDraftStore|labs\/ProblemFigureView|page-models|problems|assignments|cli|app\/(?!run-page\/LabRunPage))/
+  /src\/(?!(?:labs|protocols|narration|upgrade)\/(?!story\/)\w+\/|narration\/story\/jobFaults|sandbox\/(?!lazy)|experiments|ui\/(?:chart|diagram\/(?:TimeChart|timeChartSpacing|timeAxis)|exercise|page\/(?:use(?:Url|Page)State|useOmittedDetail|PageTimeline|CalculatorPage)|code-editor|formula\/formulaRuns)|store\/drafts\/(?:CodeDraftStore|EncryptedStorage|passwordLock|privateStorage)|labs\/ProblemFigureView|page-models|problems|assignments|cli|app\/(?!run-page\/LabRunPage))/
 /** Several pages share the readers of lectures and of pasted input, and the results of whole runs, but a lesson needs none of them. */
 const READERS =
   /src\/(?:upgrade\/(?:releasedLecture|releasedExample|upgradeScreenSuffix)|engine\/lecture\/|loading\/stored\/|loading\/(?:protocolCode|readLecture|lectureKeyStep)|engine\/text\/(?:pastedTable|ednJson)|engine\/linearizability\/readHistory|engine\/run\/(?:traceHash|simulation|result)\.)/
 /** The search for states. Of all lessons, only those about threads run it without being asked. */
 const CHECKER =
   /src\/engine\/checker\/(?:storage\/(?!plainData)|state(?:Space|Vector)|interleavings|successor|symmetry|actionExecutor|node(?:Transitions|Inputs)|operationHistories|trackedWorld|earlyTimeouts|memoryBudget)/
-/** Only exports, formulas and the user's own code need these packages, so a lesson must not load them. */
+/** Only exports, formulas, encryption and the user's own code need these packages, so a lesson must not load them. */
 const LARGE_PACKAGES =
-  /hashes\/(?:sha2|_u64)|katex|papaparse|pdf-lib|pdfjs-dist|idb-keyval|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
+  /noble\/ciphers|hashes\/(?:sha2|_u64|scrypt|pbkdf2|hmac)|katex|papaparse|pdf-lib|pdfjs-dist|idb-keyval|pako|acorn|quickjs|codemirror|lezer|style-mod|w3c-keyname|crelt|find-cluster-break/
 
 /** A group whose `name` and `test` receive the result of `toModulePath` instead of the module id. */
 interface ChunkGroup extends Omit<Rolldown.CodeSplittingGroup, 'name' | 'test'> {

@@ -10,6 +10,7 @@ import { useIsPresenting, useView } from '../store/view.ts'
 import { LoadingBoundary } from '../ui/LoadingBoundary.tsx'
 import { lazyComponent } from '../ui/lazyComponent.ts'
 import styles from './App.module.css'
+import { hasTeacherWorkInSharedStorage } from './assignments/teacher/hasTeacherWork.ts'
 import { CommandPalette } from './commands/CommandPalette.tsx'
 import { KeyboardShortcuts } from './commands/KeyboardShortcuts.tsx'
 import { createPaneCommands } from './commands/paneCommands.ts'
@@ -94,6 +95,14 @@ const SingleFileBars =
   import.meta.env.IS_SINGLE_FILE &&
   lazyComponent(async () => (await import('./standalone/SingleFileBars.tsx')).SingleFileBars)
 
+const UnprotectedWorkBar = lazyComponent<object>(() =>
+  import('./assignments/teacher/UnprotectedWorkBar.tsx').then(
+    (loaded) => loaded.UnprotectedWorkBar,
+    // The next visit asks again.
+    () => () => null,
+  ),
+)
+
 const ExportDialog = lazyComponent(async () => (await import('./export/ExportDialog.tsx')).ExportDialog)
 
 const LectureExportDialog = lazyComponent(
@@ -154,6 +163,7 @@ function AppShell() {
               <SingleFileBars />
             </Suspense>
           )}
+          <Suspense>{!isAppCopyIframe && hasTeacherWorkInSharedStorage() && <UnprotectedWorkBar />}</Suspense>
         </div>
       )}
       <NoticeList />

@@ -209,7 +209,7 @@ test('the single file encrypts the stored hand-ins', async ({ page, request }, t
     const database = await toPromise(indexedDB.open('clusterscope.grading'))
     return toPromise(database.transaction('results').objectStore('results').getAll())
   })
-  expect(stored).toEqual([expect.stringMatching(/^clusterscope-encrypted\/1:[\w.:-]+$/)])
+  expect(stored).toEqual([expect.stringMatching(/^clusterscope-encrypted\/2:scrypt-131072-8-1\.[\w.:-]+$/)])
   await page.goto(`${app}#/grade`)
   await enterPassword(page)
   expect(await readScores(page)).toEqual({ ada: 0 })

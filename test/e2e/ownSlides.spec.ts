@@ -10,6 +10,7 @@ import { editor } from './locators/lectureEditor.ts'
 import { ownSlides } from './locators/ownSlides.ts'
 import { lecture } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
+import { enterPassword } from './support/assignmentTeacher.ts'
 import { AT_ROOT_OF_ORIGIN, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 
 test.use(AT_ROOT_OF_ORIGIN)
@@ -126,6 +127,7 @@ test('offline, the single file imports a PDF and hands out the lecture as one fi
   await page.goto(pathToFileURL(resolve('dist/clusterscope.html')).href)
   await waitUntilReady(page)
   await importWithoutSolutions(page)
+  await enterPassword(page)
   await editor.shareLink(page).click()
   const [file] = await Promise.all([page.waitForEvent('download'), ownSlides.downloadInstead(page).click()])
   const path = testInfo.outputPath('students.html')

@@ -8,8 +8,6 @@ import { handIn } from '../e2e/support/assignmentStudent.ts'
 import { enterPassword } from '../e2e/support/assignmentTeacher.ts'
 import { AT_ROOT_OF_ORIGIN, expect, test, waitUntilReady } from '../e2e/support/fixtures.ts'
 
-test.use(AT_ROOT_OF_ORIGIN)
-
 import releasedStorage from './65b39738-local-storage.json' with { type: 'json' }
 
 test.use({ fresh: true })
@@ -19,26 +17,34 @@ const { answers } = JSON.parse(releasedStorage['clusterscope.assignmentWork.assi
 /** The stored headline continues with a formula. */
 const FIRST_HEADLINE_START = /"claim":"([^$]+)/.exec(releasedStorage['clusterscope.draft.1898300802-3111935407'])[1]
 
-for (const [place, app] of Object.entries({ 'on the site': './', 'in the single file': SINGLE_FILE })) {
-  test(`both drafts and all nine answers that version 1.0 stored open ${place}`, async ({ page }) => {
-    await page.goto(`${app}#/teach`)
-    await waitUntilReady(page)
-    await page.evaluate((stored) => void Object.assign(localStorage, stored), releasedStorage)
-    await page.reload()
-    // The single file asks for a password with which it encrypts the assignment's draft.
-    if (app === SINGLE_FILE) await enterPassword(page)
+const PLACES = [
+  { place: 'at the root of an origin', app: './', options: AT_ROOT_OF_ORIGIN },
+  { place: 'in a folder', app: './' },
+  { place: 'in the single file', app: SINGLE_FILE },
+]
 
-    await teachPage.edit(teachPage.draft(page, 'Stored lecture')).click()
-    await expect(editor.preview(page).locator('main')).toContainText(FIRST_HEADLINE_START)
-    await teachPage.open(page).click()
-    await teachPage.edit(teachPage.draft(page, 'Stored assignment')).click()
-    await expect(assignmentEditor.points(page)).toHaveValue('2.5')
+for (const { place, app, options } of PLACES)
+  test.describe(place, () => {
+    test.use(options ?? {})
+    test('both drafts and all nine answers that version 1.0 stored open', async ({ page }) => {
+      await page.goto(`${app}#/teach`)
+      await waitUntilReady(page)
+      await page.evaluate((stored) => void Object.assign(localStorage, stored), releasedStorage)
+      await page.reload()
+      // With a shared storage, the app asks for a password with which it encrypts the assignment's draft.
+      if (options !== AT_ROOT_OF_ORIGIN) await enterPassword(page)
 
-    await page.goto(`${app}#/assignment-chord`)
-    await expect(student.items(page)).toHaveText([
-      ...Array(7).fill(student.status.answered),
-      ...Array(2).fill(student.status.met),
-    ])
-    expect(JSON.parse(String((await handIn(page)).content)).answers).toEqual(answers)
+      await teachPage.edit(teachPage.draft(page, 'Stored lecture')).click()
+      await expect(editor.preview(page).locator('main')).toContainText(FIRST_HEADLINE_START)
+      await teachPage.open(page).click()
+      await teachPage.edit(teachPage.draft(page, 'Stored assignment')).click()
+      await expect(assignmentEditor.points(page)).toHaveValue('2.5')
+
+      await page.goto(`${app}#/assignment-chord`)
+      await expect(student.items(page)).toHaveText([
+        ...Array(7).fill(student.status.answered),
+        ...Array(2).fill(student.status.met),
+      ])
+      expect(JSON.parse(String((await handIn(page)).content)).answers).toEqual(answers)
+    })
   })
-}

@@ -1,9 +1,24 @@
 import { create } from 'zustand'
+import type { LectureDocument } from '../../engine/lecture/lecture.ts'
+import { selectStudentParts } from '../../engine/lecture/studentLecture.ts'
 import { type InkStroke, readInk } from '../../loading/stored/readInk.ts'
 import { DraftStore } from '../../store/drafts/DraftStore.ts'
+import { isStorageShared } from '../../store/drafts/isStorageShared.ts'
+import { encryptedStorage, privateStorage } from '../../store/drafts/privateStorage.ts'
+import { useLecture } from '../lecture/lectureStore.ts'
+import { isPrivateLecture } from '../lecture/privateLectures.ts'
 
 /** Ink is stored apart from lectures and runs, so that no link, file or export can contain it. */
-const storedInk = new DraftStore<readonly InkStroke[]>('ink.', readInk)
+const storedInk = new DraftStore<readonly InkStroke[]>('ink.', readInk, privateStorage)
+
+/** Writes the ink of the screens that students get, which needs no password. */
+const plainInk = new DraftStore<readonly InkStroke[]>('ink.', readInk)
+
+const PASSWORD_NOTICE = {
+  kind: 'info',
+  title: 'This drawing is not saved',
+  lines: ['Students do not get this screen, so its ink needs your password. A reload clears the drawing.'],
+} as const
 
 /** Counts the changes of the stored ink, so that components read it again. */
 export const useInkVersion = create(() => 0)
@@ -20,9 +35,33 @@ const formatKey = ({ document, screen }: InkLocation): string => `${document}#${
 
 const readKey = (key: string): readonly InkStroke[] => storedInk.read(key) ?? []
 
+/** Returns a test for the ink on screens that students do not get. The name of a screen starts with its stop's ID. */
+function createPrivacyTest(lecture: LectureDocument | undefined): (key: string) => boolean {
+  if (!isStorageShared || lecture === undefined || !isPrivateLecture(lecture)) return () => false
+  const prefix = formatKey({ document: `lecture/${lecture.id}`, screen: '' })
+  const sections = lecture.assignment ? [] : selectStudentParts(lecture).sections
+  const shownIds = sections.flatMap(({ id, stops }) => [id, ...stops.map((stop) => stop.id)])
+  return (key) => key.startsWith(prefix) && !shownIds.includes(key.slice(prefix.length).split('/')[0] ?? '')
+}
+
+const isEncrypted = (key: string): boolean => encryptedStorage.findLock(storedInk.keyOf(key)) !== undefined
+
+/** Encrypts the ink of the screens that students do not get, and decrypts the rest. The password must be known. */
+export function protectInk(lecture: LectureDocument): void {
+  const keys = listKeysOfDocument({ document: `lecture/${lecture.id}`, screen: '' })
+  if (keys.length === 0) return
+  const isPrivate = createPrivacyTest(lecture)
+  for (const key of keys) {
+    const strokes = isPrivate(key) !== isEncrypted(key) || storedInk.isUnsaved(key) ? storedInk.read(key) : undefined
+    if (strokes) (isPrivate(key) ? storedInk : plainInk).write(key, strokes, false)
+  }
+}
+
 function writeKey(key: string, strokes: readonly InkStroke[]): void {
+  const isPrivate = isEncrypted(key) || createPrivacyTest(useLecture.getState().lecture)(key)
+  const notice = isPrivate && encryptedStorage.needsPassword ? PASSWORD_NOTICE : undefined
   // Saving the user's own work may open a browser prompt, which must not appear in front of a class.
-  if (strokes.length > 0) storedInk.write(key, strokes, false)
+  if (strokes.length > 0) (isPrivate ? storedInk : plainInk).write(key, strokes, false, notice)
   else storedInk.delete(key)
   notifyOfChange()
 }

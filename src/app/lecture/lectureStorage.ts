@@ -1,5 +1,5 @@
 import * as v from 'valibot'
-import { type LectureDocument, lectureToJsonValue } from '../../engine/lecture/lecture.ts'
+import type { LectureDocument, LectureScreen } from '../../engine/lecture/lecture.ts'
 import { writeToStorage } from '../../store/drafts/browserStorage.ts'
 import { isAppCopyIframe, isEmbedded } from '../../store/embedded.ts'
 import { mainView } from '../../store/view.ts'
@@ -8,15 +8,16 @@ import { isOwnAssignment } from '../assignments/teacher/isOwnAssignment.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { FILE_LECTURE_NAME } from '../standalone/singleFileHtml.ts'
 import { FILE_LECTURE_HASH, findIncludedLectureName, loadLectureOfFile } from './lectureOfFile.ts'
+import {
+  deleteLectureOfTab,
+  hasLectureOfTab,
+  isLectureOfTabOutdated,
+  readLectureOfTab,
+  storeLectureOfTab,
+} from './lectureOfTab.ts'
 import { lectureHasScreen } from './lectureScreens.ts'
 import { LECTURE_POSITION_STORAGE_KEY, type LectureProgress, useLecture } from './lectureStore.ts'
-import { loadBuiltInLecture, parseLectureFileText } from './loadLecture.ts'
-
-/**
- * The `sessionStorage` key of the open lecture. It is stored separately from the position, because it is large and
- * changes rarely. An unchanged lecture that comes with the app is not stored, and a teacher's assignment is only named.
- */
-const LECTURE_FILE_KEY = 'clusterscope.lecture.file'
+import { loadBuiltInLecture } from './loadLecture.ts'
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0))
 const positionSchema = v.object({
@@ -27,6 +28,8 @@ const positionSchema = v.object({
       v.strictObject({ section: index }),
     ]),
   ),
+  /** The ID of the screen's stop or section. Without the unticked stops, the screen has other indexes. */
+  targetId: v.optional(v.string()),
   presenting: v.boolean(),
   /** One tab can show several single files in turn. Each continues only its own lecture. */
   fileHash: v.optional(v.number()),
@@ -48,10 +51,10 @@ const REFUSAL_NOTICE = {
   lines: ['If you reload the page, open the lecture again.'],
 } as const
 
-function store(key: string, value: unknown): boolean {
+function store(key: string, text: string): boolean {
   // The single file opens its own lecture again after a reload, at the screen in the URL.
   const notice = useLecture.getState().id === FILE_LECTURE_NAME ? 'alreadyShown' : REFUSAL_NOTICE
-  return writeToStorage(() => sessionStorage, key, JSON.stringify(value), notice)
+  return writeToStorage(() => sessionStorage, key, text, notice)
 }
 
 let savedLecture: LectureDocument | undefined
@@ -65,28 +68,48 @@ export function saveLecturePosition(): void {
   const assignmentId = isOwnAssignment(lecture) ? lecture.id : undefined
   const includedName = findIncludedLectureName(lecture)
   const { presenting } = mainView.getState()
-  const position = { id, screen, presenting, fileHash: FILE_LECTURE_HASH, includedName, assignmentId }
-  if (isLectureStored) isLectureStored = store(LECTURE_POSITION_STORAGE_KEY, position)
+  const section = screen && lecture.sections[screen.section]
+  const targetId = (screen?.stop === undefined ? section : section?.stops[screen.stop])?.id
+  const position = { id, screen, targetId, presenting, fileHash: FILE_LECTURE_HASH, includedName, assignmentId }
+  if (isLectureStored) isLectureStored = store(LECTURE_POSITION_STORAGE_KEY, JSON.stringify(position))
 }
 
+/** An unchanged lecture that comes with the app is not stored, and a teacher's assignment is only named. */
 function saveLecture(lecture: LectureDocument): void {
   savedLecture = lecture
   try {
-    for (const key of [LECTURE_POSITION_STORAGE_KEY, LECTURE_FILE_KEY]) sessionStorage.removeItem(key)
+    sessionStorage.removeItem(LECTURE_POSITION_STORAGE_KEY)
+    deleteLectureOfTab()
   } catch {
     // The storage is blocked. The next write reports it.
   }
   isLectureStored =
-    findIncludedLectureName(lecture) !== undefined ||
-    isOwnAssignment(lecture) ||
-    store(LECTURE_FILE_KEY, lectureToJsonValue(lecture))
+    findIncludedLectureName(lecture) !== undefined || isOwnAssignment(lecture) || storeLectureOfTab(lecture, store)
 }
 
-async function loadStoredLecture(id: string): Promise<LectureDocument | undefined> {
-  const text = sessionStorage.getItem(LECTURE_FILE_KEY)
-  const load = id === FILE_LECTURE_NAME ? loadLectureOfFile : loadBuiltInLecture
-  const read = text === null ? { lecture: await load(id) } : await parseLectureFileText(text)
-  return 'lecture' in read && !('lines' in read.lecture) ? read.lecture : undefined
+async function loadStoredLecture(id: string, includedName?: string): Promise<LectureDocument | undefined> {
+  if (includedName !== undefined || !hasLectureOfTab()) {
+    const name = includedName ?? id
+    const lecture = await (name === FILE_LECTURE_NAME ? loadLectureOfFile() : loadBuiltInLecture(name))
+    return 'lines' in lecture ? undefined : lecture
+  }
+  const lecture = await readLectureOfTab(id)
+  // Storing the lecture again would replace its encrypted version by what students get.
+  if (!isLectureOfTabOutdated()) savedLecture = lecture
+  isLectureStored = true
+  return lecture
+}
+
+function findStoredScreen(
+  lecture: LectureDocument,
+  screen: LectureScreen,
+  targetId: string | undefined,
+): LectureScreen | undefined {
+  const candidates = lecture.sections.flatMap(({ id, stops }, section): LectureScreen[] => {
+    if (screen.stop === undefined) return id === targetId ? [{ section }] : []
+    return stops.flatMap((stop, i) => (stop.id === targetId ? { ...screen, section, stop: i } : []))
+  })
+  return (targetId === undefined ? [screen] : candidates).find((found) => lectureHasScreen(lecture, found))
 }
 
 /** Reads what `saveLecturePosition` has stored. Returns undefined for anything else, such as an older format. */
@@ -95,16 +118,16 @@ export async function readStoredLecture(): Promise<
 > {
   if (!canUseStorage()) return undefined
   try {
-    const { screen, fileHash, includedName, assignmentId, ...position } = v.parse(
+    const { screen, targetId, fileHash, includedName, assignmentId, ...position } = v.parse(
       positionSchema,
       JSON.parse(sessionStorage.getItem(LECTURE_POSITION_STORAGE_KEY) ?? ''),
     )
     if (fileHash !== FILE_LECTURE_HASH) return undefined
     const lecture = await (assignmentId
       ? readCurrentAssignment(assignmentId)
-      : loadStoredLecture(includedName ?? position.id))
+      : loadStoredLecture(position.id, includedName))
     if (lecture === undefined) return undefined
-    return { ...position, lecture, screen: screen && lectureHasScreen(lecture, screen) ? screen : undefined }
+    return { ...position, lecture, screen: screen && findStoredScreen(lecture, screen, targetId) }
   } catch {
     return undefined
   }

@@ -17,6 +17,7 @@ import { mainView, type PageRoute } from '../../store/view.ts'
 import { listExtendedStops, withExtendedStopsIncluded } from './lectureCore.ts'
 import { formatCoreId, toWholeLectureId } from './lectureTitles.ts'
 import { loadScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
+import { markAsPublic } from './privateLectures.ts'
 
 /** Reads a lecture file. The text is untrusted. Rejects only if a part of the app cannot be loaded. */
 export async function parseLectureFileText(text: string, { isBuiltIn = false } = {}): Promise<LectureReadResult> {
@@ -71,7 +72,7 @@ export async function loadBuiltInLecture(id: string): Promise<LectureDocument> {
     isBuiltIn: true,
   })
   if (!read.ok) throw new Error(formatErrorLines(read.errors).join('\n'))
-  builtInLectures.set(wholeId, read.lecture)
+  builtInLectures.set(wholeId, markAsPublic(read.lecture))
   if (listExtendedStops(read.lecture).length > 0)
     builtInLectures.set(formatCoreId(wholeId), withExtendedStopsIncluded(read.lecture, false))
   return builtInLectures.get(id) ?? read.lecture

@@ -1,7 +1,9 @@
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
+import { withoutNotesInScenario } from '../../engine/scenario/speakerNotes.ts'
 import { readScenarioDocument } from '../../loading/readScenario.ts'
 import type { StorageRefusalNotice } from '../../store/drafts/browserStorage.ts'
 import { DraftStore } from '../../store/drafts/DraftStore.ts'
+import { isStorageShared } from '../../store/drafts/isStorageShared.ts'
 import { findTeacherAccess } from '../../store/drafts/teacherAccess.ts'
 import { isAppCopyIframe, isEmbedded } from '../../store/embedded.ts'
 import { useNotices } from '../../store/notices.ts'
@@ -19,19 +21,24 @@ const describeLoss = (cause: string): StorageRefusalNotice => ({
   lines: [`You will lose it if you ${cause}. To keep or share it, save it as a file.`],
 })
 
+function toStoredDocument(scenario: Scenario): Record<string, unknown> {
+  const document = toScenarioDocument(scenario)
+  return { ...(isStorageShared ? withoutNotesInScenario(document) : document) }
+}
+
 /**
  * Stores the scenario, so that it survives a reload. Shows a notice that the scenario is too large for a link if
  * `isNew` is true or if storing fails.
  */
 export function storeScenarioTooLargeForLink(scenario: Scenario, isNew: boolean): void {
-  // Other local files can read this storage, and a teacher's attempt at a task is an answer key.
+  // Other pages can read this storage, and a teacher's attempt at a task is an answer key.
   if (findTeacherAccess() && useCurrentLectureStopStore.getState().task) return
   // In an iframe, do not store anything, because the storage is shared with the parent page.
   const canStore = !isEmbedded && !isAppCopyIframe
   // Delete the older scenario first. Otherwise a reload would show it if the new scenario is too large to store.
   if (canStore) stored.delete('')
   if (!canStore) useNotices.getState().show(describeLoss('reload the page'))
-  else if (stored.write('', { ...toScenarioDocument(scenario) }, true, describeLoss('reload the page')) && isNew)
+  else if (stored.write('', toStoredDocument(scenario), true, describeLoss('reload the page')) && isNew)
     useNotices.getState().show(describeLoss('close this tab'))
 }
 

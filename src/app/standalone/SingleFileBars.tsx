@@ -8,8 +8,6 @@ import { HandInDialog } from '../assignments/student/HandInDialog.tsx'
 import { listStudentItems, type StudentItem } from '../assignments/student/itemAnswers.ts'
 import { readStudentId, useWorkRevision } from '../assignments/student/studentWork.ts'
 import { saveTeacherFile } from '../assignments/teacher/handOut.ts'
-import { listUnprotectedKeys, protectAssignments } from '../assignments/teacher/unlockAssignments.tsx'
-import { useLectureDraftsRevision } from '../lecture/editor/draftList.ts'
 import { saveDraftAsFile, withLectureOfDraft } from '../lecture/editor/editorActions.ts'
 import { useLectureEditor } from '../lecture/editor/editorStore.ts'
 import { loadLectureOfFile } from '../lecture/lectureOfFile.ts'
@@ -28,7 +26,7 @@ export function SingleFileBars() {
   return (
     <>
       <BackToContentBar />
-      {hasNoStorage ? <NoStorageBar /> : <UnprotectedAssignmentsBar />}
+      {hasNoStorage && <NoStorageBar />}
     </>
   )
 }
@@ -56,20 +54,6 @@ function BackToContentBar() {
       <Button onClick={() => navigateToPath(`/${FILE_LECTURE_NAME}`)}>
         Back to the {lecture.assignment ? 'assignment' : 'lecture'}
       </Button>
-    </section>
-  )
-}
-
-/** Asks for a password at once if version 1.0 has left answer keys in the storage. The bar stays if the teacher cancels. */
-function UnprotectedAssignmentsBar() {
-  useLectureDraftsRevision()
-  const isUnprotected = listUnprotectedKeys().length > 0
-  useEffect(() => void (isUnprotected && protectAssignments()), [isUnprotected])
-  if (!isUnprotected) return null
-  return (
-    <section className={styles.bar} aria-label="Unprotected assignments">
-      <p>Other HTML files on this computer can read the answers to your assignments.</p>
-      <Button onClick={() => void protectAssignments()}>Protect them…</Button>
     </section>
   )
 }

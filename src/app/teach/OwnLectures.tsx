@@ -10,16 +10,19 @@ import { HandOutDialog } from '../assignments/teacher/HandOutActions.tsx'
 import { openLectureExport } from '../export/openLectureExport.ts'
 import { DraftsDialog } from '../lecture/editor/components/DraftsDialog.tsx'
 import { chooseLectureFile, choosePdfToImport } from '../lecture/editor/draftCommands.ts'
+import { useDraftFilesStatus } from '../lecture/editor/draftFiles.ts'
 import { formatTitleOrUntitled, listLectureDrafts, useLectureDraftsRevision } from '../lecture/editor/draftList.ts'
+import { findSaveStatus } from '../lecture/editor/draftStorage.ts'
 import { confirmTextsFit } from '../lecture/editor/editorActions.ts'
 import { editEmptyLecture, reopenDraftInEditor } from '../lecture/editor/openDraft.ts'
-import { readLectureOfDraft } from '../lecture/editor/readDraft.ts'
+import { readDraftToPresent, readLectureOfDraft } from '../lecture/editor/readDraft.ts'
 import { presentLecture } from '../lecture/presentLecture.ts'
 import styles from './TeachPage.module.css'
 
 /** The drafts in this browser. */
 export function OwnLectures() {
   useLectureDraftsRevision()
+  useDraftFilesStatus()
   const [isManaging, setIsManaging] = useState(false)
   const drafts = listLectureDrafts()
   return (
@@ -60,23 +63,25 @@ function DraftRow({ draft }: { draft: DraftListEntry }) {
   const [handedOut, setHandedOut] = useState<LectureDocument>()
   const { id, assignmentId } = draft
   const title = formatTitleOrUntitled(draft)
+  const isUnsaved = ['locked', 'refused'].includes(findSaveStatus(id))
   const reportError = () => showLoadErrorNotice('the draft')
   const edit = () => void reopenDraftInEditor(id).catch(reportError)
-  const readThen = async (action: (lecture: LectureDocument) => void) => {
-    const lecture = await (assignmentId ? readCurrentAssignment(assignmentId) : readLectureOfDraft(id))
+  const readThen = async (action: (lecture: LectureDocument) => void, read: typeof readLectureOfDraft) => {
+    const lecture = await (assignmentId ? readCurrentAssignment(assignmentId) : read(id))
     if (lecture && confirmTextsFit(lecture, { label: 'Edit', run: edit })) action(lecture)
   }
-  const button = (label: string, action: (lecture: LectureDocument) => void) => (
-    <Button weight="quiet" onClick={() => void readThen(action).catch(reportError)}>
+  const button = (label: string, action: (lecture: LectureDocument) => void, read = readLectureOfDraft) => (
+    <Button weight="quiet" onClick={() => void readThen(action, read).catch(reportError)}>
       {label}
     </Button>
   )
   return (
     <li className={styles.actions} aria-label={title}>
       <bdi>
-        {title} {assignmentId && <small>Assignment</small>}
+        {title} {assignmentId && <small>Assignment</small>}{' '}
+        {isUnsaved && <small className="error-text">Not saved</small>}
       </bdi>
-      {assignmentId ? button('Hand out…', setHandedOut) : button('Present', presentLecture)}
+      {assignmentId ? button('Hand out…', setHandedOut) : button('Present', presentLecture, readDraftToPresent)}
       <Button weight="quiet" onClick={edit}>
         Edit
       </Button>

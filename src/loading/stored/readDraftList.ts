@@ -3,6 +3,16 @@ import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
 import { upgradeDraftListEntry } from '../../upgrade/stored/upgradeDraftList.ts'
 
+const contentsSchema = v.object({
+  lectureId: v.string(),
+  /** Whether the draft or its PDFs hold anything that students do not get. */
+  isPrivate: v.boolean(),
+  pdfs: v.array(v.string()),
+})
+
+/** The facts about a stored draft that the app also needs while the draft is encrypted. */
+export type DraftContents = Readonly<v.InferOutput<typeof contentsSchema>>
+
 const entrySchema = v.object({
   id: v.string(),
   title: v.string(),
@@ -12,6 +22,8 @@ const entrySchema = v.object({
   isEdited: v.boolean(),
   /** Present if the draft is an assignment. */
   assignmentId: v.optional(v.string()),
+  /** Missing for a draft that version 1.1 or earlier has stored last. */
+  contents: v.optional(contentsSchema),
 })
 
 /** One entry in the list of drafts. The menus need only this list, so it is stored separately from the drafts. */

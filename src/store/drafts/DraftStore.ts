@@ -69,7 +69,7 @@ export class DraftStore<Draft> {
    * @param isOwnWork whether the user wrote the value. The browser is then asked to keep it, and asks for confirmation
    * before it closes the page with the value unsaved.
    */
-  write(id: string, draft: Draft, isOwnWork = true, notice?: StorageRefusalNotice): boolean {
+  write(id: string, draft: Draft, isOwnWork = true, notice?: StorageRefusalNotice | 'alreadyShown'): boolean {
     const [key, text] = [this.keyOf(id), JSON.stringify(draft)]
     // The notice is not repeated at every keystroke.
     if (writeToStorage(this.#storage, key, text, unsavedDrafts.has(key) ? 'alreadyShown' : notice)) {

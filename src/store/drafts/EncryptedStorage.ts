@@ -1,26 +1,16 @@
 import { fromBase64url, toBase64url } from '@exodus/bytes/base64.js'
 import { xchacha20poly1305 } from '@noble/ciphers/chacha.js'
-import { bytesToHex, managedNonce, randomBytes } from '@noble/ciphers/utils.js'
-import { scryptAsync } from '@noble/hashes/scrypt.js'
-import { sha256 } from '@noble/hashes/sha2.js'
+import { managedNonce } from '@noble/ciphers/utils.js'
 import { deflateSync, inflateSync, strFromU8, strToU8 } from 'fflate'
 import type { TextStorage } from './browserStorage.ts'
+import { createLock, type Lock, openLock, strengthenLock } from './passwordLock.ts'
 
-/** An encrypted value is `PREFIX` + lock + `:` + ciphertext. Stored drafts depend on this form and on `SCRYPT_COST`. */
-const PREFIX = 'clusterscope-encrypted/1:'
-const SCRYPT_COST = { N: 2 ** 16, r: 8, p: 1, dkLen: 32 } as const
-const SALT_bytes = 16
+/** An encrypted value is `PREFIX` + lock + `:` + ciphertext. Format 1 differs only in its locks. */
+const PREFIX = 'clusterscope-encrypted/2:'
+const HEADER = /^clusterscope-encrypted\/[12]:([^:]*):/
 
-/** Identifies a password without revealing it: the salt, a dot, and a hash of the key. */
-export type Lock = string
-
-async function deriveKey(password: string, salt: string): Promise<{ lock: Lock; key: Uint8Array }> {
-  const key = await scryptAsync(password.normalize('NFKC'), salt, SCRYPT_COST)
-  return { lock: `${salt}.${bytesToHex(sha256(key))}`, key }
-}
-
-const parseLock = (stored: string | null): Lock | undefined =>
-  stored?.startsWith(PREFIX) ? stored.slice(PREFIX.length, stored.indexOf(':', PREFIX.length)) : undefined
+/** Returns undefined for a value that is not encrypted. */
+export const findLockOfValue = (stored: string | null): Lock | undefined => HEADER.exec(stored ?? '')?.[1]
 
 /**
  * Encrypts the values of another storage with a password. The keys exist only in this page's memory. The cipher is
@@ -28,12 +18,17 @@ const parseLock = (stored: string | null): Lock | undefined =>
  */
 export class EncryptedStorage implements TextStorage {
   readonly #storage: () => TextStorage
+  readonly #encryptsNewValues: boolean
   /** A user who has forgotten a password chooses another. The older values stay, and open with the older password. */
   readonly #keys = new Map<Lock, Uint8Array>()
+  /** For each open lock, the lock under which its values are written. They differ if the open lock is too cheap. */
+  readonly #successors = new Map<Lock, Lock>()
   #lockOfNewValues: Lock | undefined
 
-  constructor(storage: () => TextStorage) {
+  /** @param encryptsNewValues false if no other page can read the storage. An encrypted value still stays encrypted. */
+  constructor(storage: () => TextStorage, encryptsNewValues = true) {
     this.#storage = storage
+    this.#encryptsNewValues = encryptsNewValues
   }
 
   get length(): number {
@@ -51,10 +46,10 @@ export class EncryptedStorage implements TextStorage {
 
   /** Like `getItem`, for a value that the caller keeps in another storage. */
   decrypt(name: string, stored: string | null): string | null {
-    const lock = parseLock(stored)
+    const lock = findLockOfValue(stored)
     if (stored === null || lock === undefined) return stored
-    const ciphertext = fromBase64url(stored.slice(PREFIX.length + lock.length + 1))
-    return this.#keys.has(lock) ? strFromU8(inflateSync(this.#createCipher(lock, name).decrypt(ciphertext))) : null
+    const ciphertext = fromBase64url(stored.replace(HEADER, ''))
+    return this.#keys.has(lock) ? strFromU8(inflateSync(this.createCipher(lock, name).decrypt(ciphertext))) : null
   }
 
   /** Throws if the password is missing, so it never overwrites a value that it cannot read. */
@@ -64,9 +59,11 @@ export class EncryptedStorage implements TextStorage {
 
   /** Like `setItem`, but returns the value that must take the place of `replaced`. */
   encrypt(name: string, text: string, replaced: string | null): string {
-    const lock = parseLock(replaced) ?? this.#lockOfNewValues ?? ''
+    const oldLock = findLockOfValue(replaced)
+    if (oldLock === undefined && !this.#encryptsNewValues) return text
+    const lock = (oldLock === undefined ? this.#lockOfNewValues : this.#successors.get(oldLock)) ?? ''
     // Compression makes up for base64, so that an encrypted value fits where the plain value was.
-    const ciphertext = this.#createCipher(lock, name).encrypt(deflateSync(strToU8(text), { level: 1 }))
+    const ciphertext = this.createCipher(lock, name).encrypt(deflateSync(strToU8(text), { level: 1 }))
     return `${PREFIX}${lock}:${toBase64url(ciphertext)}`
   }
 
@@ -74,37 +71,61 @@ export class EncryptedStorage implements TextStorage {
     this.#storage().removeItem(name)
   }
 
-  #createCipher(lock: Lock, name: string) {
+  /** Throws if the lock is not open. A ciphertext opens only under the same `name`. */
+  createCipher(lock: Lock, name: string): Record<'encrypt' | 'decrypt', (bytes: Uint8Array) => Uint8Array> {
     const key = this.#keys.get(lock)
     if (key === undefined) throw new Error('The password is missing.')
     return managedNonce(xchacha20poly1305)(key, strToU8(name))
   }
 
-  /** Whether new values can be encrypted. */
-  get hasPassword(): boolean {
-    return this.#lockOfNewValues !== undefined
+  /** Undefined until the user has entered a password. */
+  get lockOfNewValues(): Lock | undefined {
+    return this.#lockOfNewValues
+  }
+
+  /** Whether a new value cannot be stored before the user enters a password. */
+  get needsPassword(): boolean {
+    return this.#encryptsNewValues && this.#lockOfNewValues === undefined
+  }
+
+  listOpenLocks(): Lock[] {
+    return [...this.#keys.keys()]
   }
 
   isOpen(lock: Lock): boolean {
     return this.#keys.has(lock)
   }
 
-  isEncrypted(name: string): boolean {
-    return parseLock(this.#storage().getItem(name)) !== undefined
+  /** Returns undefined if the value is missing or not encrypted, or if the storage is blocked. */
+  findLock(name: string): Lock | undefined {
+    try {
+      return findLockOfValue(this.#storage().getItem(name))
+    } catch {
+      return undefined
+    }
   }
 
-  /** Returns the lock of a value that cannot be read yet. */
-  findMissingLock(name: string, stored = this.#storage().getItem(name)): Lock | undefined {
-    const lock = parseLock(stored)
+  /** Returns the lock of a value that cannot be read yet. `stored` is the value, if it is in another storage. */
+  findMissingLock(name: string, stored?: string | null): Lock | undefined {
+    const lock = stored === undefined ? this.findLock(name) : findLockOfValue(stored)
     return lock === undefined || this.#keys.has(lock) ? undefined : lock
+  }
+
+  /** Whether the lock is open, and writing its values again would give them a stronger lock. */
+  isOutdated(lock: Lock | undefined): boolean {
+    return lock !== undefined && (this.#successors.get(lock) ?? lock) !== lock
   }
 
   /** Opens a lock, or creates a new lock if none is given. Resolves to false for a wrong password. */
   async unlock(password: string, wanted?: Lock): Promise<boolean> {
-    const { lock, key } = await deriveKey(password, wanted?.split('.')[0] ?? bytesToHex(randomBytes(SALT_bytes)))
-    if (wanted !== undefined && lock !== wanted) return false
-    this.#keys.set(lock, key)
-    this.#lockOfNewValues ??= lock
+    const opened = await (wanted === undefined ? createLock(password) : openLock(password, wanted))
+    if (opened === undefined) return false
+    const successor = await strengthenLock(password, opened)
+    for (const { lock, key } of [opened, successor]) {
+      this.#keys.set(lock, key)
+      this.#successors.set(lock, successor.lock)
+    }
+    this.#lockOfNewValues ??= successor.lock
     return true
   }
 }

@@ -12,6 +12,6 @@ export function registerTeacherAccess(access: TeacherAccess): void {
   registered = access
 }
 
-/** Returns undefined for a student, and on the site, whose storage no other page can read. */
+/** Returns undefined for a student, and if no other page can read the storage. */
 export const findTeacherAccess = (): TeacherAccess | undefined =>
   registered?.hasAssignments() ? registered : undefined

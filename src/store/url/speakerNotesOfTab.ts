@@ -4,11 +4,11 @@ import { isObject } from '../../engine/scenario/schemaHelpers.ts'
 import { withoutNotes } from '../../engine/scenario/speakerNotes.ts'
 import { fnv1aHash } from '../../engine/text/fnv1aHash.ts'
 import { writeToStorage } from '../drafts/browserStorage.ts'
-import { findTeacherAccess } from '../drafts/teacherAccess.ts'
+import { isStorageShared } from '../drafts/isStorageShared.ts'
 import { isAppCopyIframe, isEmbedded } from '../embedded.ts'
-import { useCurrentLectureStopStore } from '../presentedStop.ts'
 
-// A link never contains speaker notes. The tab that writes the link keeps them, so that they survive Back and a reload.
+// A link never contains speaker notes. The tab that writes the link keeps them, so that they survive Back. They also
+// survive a reload, unless other pages could read them in the storage.
 
 const notesByKey = new Map<string, readonly unknown[]>()
 
@@ -24,10 +24,8 @@ export function moveSpeakerNotesToTab(keySteps: readonly ScenarioKeyStep[]): Sce
   try {
     // An iframe shares the storage with its parent page.
     if (isEmbedded || isAppCopyIframe) return inLink
-    // Other local files can read this storage, and the notes of a teacher's assignment may give its answers.
-    if (import.meta.env?.IS_SINGLE_FILE && findTeacherAccess() && useCurrentLectureStopStore.getState().topic)
-      return inLink
-    if (notes.some(Boolean)) writeToStorage(() => sessionStorage, key, JSON.stringify(notes), 'alreadyShown')
+    if (notes.some(Boolean) && !isStorageShared)
+      writeToStorage(() => sessionStorage, key, JSON.stringify(notes), 'alreadyShown')
     else sessionStorage.removeItem(key)
   } catch {
     // Without the storage, the notes last until a reload. The scenario's file still has them.

@@ -60,4 +60,7 @@ export const password = {
   fields: (scope: Scope) => scope.locator('input[type="password"]'),
   wrong: byText('This password is wrong.'),
   protect: button('Protect them…'),
+  enter: button('Enter a password…'),
+  continueWithout: button('Continue without the password'),
+  decisionsAdvice: byText(/download the decisions file/),
 }

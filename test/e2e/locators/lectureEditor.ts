@@ -1,5 +1,6 @@
 // The controls of the lecture editor, and the commands that lead to it.
 import type { Page } from '@playwright/test'
+import type { DraftSaveStatus } from '../../../src/app/lecture/editor/draftStorage.ts'
 import { button, byRole, byText, menuItem, type Scope } from './common.ts'
 
 const field = (name: string) => byRole('textbox', name)
@@ -11,6 +12,8 @@ export const editor = {
   addStepItem: (scope: Scope) =>
     menuItem('Add this step to my lecture')(scope).or(button('Add this step to my lecture')(scope)),
   editButton: button('Edit'),
+  saveStatus: (scope: Scope, status: DraftSaveStatus) => scope.locator(`[data-draft-status="${status}"]`),
+  editOpenedCopy: button('Edit that copy instead'),
   lectureTitle: field('Lecture title'),
   headline: field('Headline'),
   notes: field('Speaker notes'),

@@ -38,6 +38,7 @@ export const lecture = {
   start: button('Present'),
   downloadFile: button('Download the file'),
   resume: button(/^Continue at screen/),
+  studentsVersionNotice: byText('This is the lecture as students get it'),
   share: button('Share'),
   copyStepLinkOption: byRole('option', 'Copy link to this step'),
   stop: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),

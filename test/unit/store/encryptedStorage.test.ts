@@ -1,6 +1,8 @@
 /** @module-tag slow */
+import { createHash, scryptSync } from 'node:crypto'
 import { expect, test } from 'vitest'
 import { EncryptedStorage } from '../../../src/store/drafts/EncryptedStorage.ts'
+import { openLock } from '../../../src/store/drafts/passwordLock.ts'
 
 const TEXT = '{"correct":true,"text":"Zoë ≥ 3"}'
 
@@ -8,7 +10,7 @@ const TEXT = '{"correct":true,"text":"Zoë ≥ 3"}'
 function createDisk() {
   const values = new Map<string, string>()
   const disk = { getItem: (name) => values.get(name) ?? null, setItem: (name, text) => values.set(name, text) }
-  return { values, loadPage: () => new EncryptedStorage(() => disk) }
+  return { values, loadPage: (isShared = true) => new EncryptedStorage(() => disk, isShared) }
 }
 
 test('after a reload, only the right password opens a value, and nothing else overwrites it', async () => {
@@ -39,7 +41,7 @@ test('a value that another file has changed or moved is refused', async () => {
   for (const name of ['draft', 'moved']) expect(() => storage.getItem(name)).toThrow()
 })
 
-test('a value that the first release with encryption stored still opens', async () => {
+test('a value that the first release with encryption stored still opens, and then gets a stronger lock', async () => {
   const { values, loadPage } = createDisk()
   values.set(
     'draft',
@@ -48,4 +50,23 @@ test('a value that the first release with encryption stored still opens', async 
   const storage = loadPage()
   await storage.unlock('correct horse', storage.findMissingLock('draft'))
   expect(storage.getItem('draft')).toBe(TEXT)
+  expect(storage.isOutdated(storage.findLock('draft'))).toBe(true)
+  storage.setItem('draft', TEXT)
+  expect(values.get('draft')).toMatch(/^clusterscope-encrypted\/2:scrypt-131072-8-1\./)
+  expect(storage.isOutdated(storage.findLock('draft'))).toBe(false)
+
+  // The single file of that release also encrypted at the root of an origin.
+  const atRoot = loadPage(false)
+  atRoot.setItem('other', TEXT)
+  expect(values.get('other')).toBe(TEXT)
+  expect(() => atRoot.setItem('draft', '')).toThrow()
+  await atRoot.unlock('correct horse', atRoot.findMissingLock('draft'))
+  expect(atRoot.getItem('draft')).toBe(TEXT)
+})
+
+test('the stored parameters are those of the key', async () => {
+  const key = scryptSync('correct horse', 'salt', 32, { N: 2 ** 10, r: 4, p: 3 })
+  const lock = `scrypt-1024-4-3.salt.${createHash('sha256').update(key).digest('hex')}`
+  expect(await openLock('correct horse', lock)).toEqual({ lock, key: new Uint8Array(key) })
+  await expect(openLock('correct horse', lock.replace('-3.', '-99999.'))).rejects.toThrow()
 })

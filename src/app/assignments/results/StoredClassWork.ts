@@ -1,4 +1,4 @@
-import type { Lock } from '../../../store/drafts/EncryptedStorage.ts'
+import type { Lock } from '../../../store/drafts/passwordLock.ts'
 import { CLASS_WORK_FORMATS, type ClassWork } from './classWork.ts'
 import { type StorageProblem, StoredValue } from './StoredValue.ts'
 

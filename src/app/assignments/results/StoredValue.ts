@@ -1,9 +1,38 @@
-import { createStore, del, get, update } from 'idb-keyval'
-import type { Lock } from '../../../store/drafts/EncryptedStorage.ts'
+import { createStore, del, entries, get, update } from 'idb-keyval'
+import { findLockOfValue } from '../../../store/drafts/EncryptedStorage.ts'
+import { isStorageShared } from '../../../store/drafts/isStorageShared.ts'
+import type { Lock } from '../../../store/drafts/passwordLock.ts'
 import { encryptedStorage } from '../../../store/drafts/privateStorage.ts'
 
 /** The hand-ins of a large class do not fit into `localStorage`. */
 const database = createStore('clusterscope.grading', 'results')
+
+/** Lists the key and the text of every stored value. A blocked storage has none. */
+export async function listStoredResults(): Promise<[string, string][]> {
+  try {
+    return (await entries<string, string>(database)).filter(([, text]) => typeof text === 'string')
+  } catch {
+    return []
+  }
+}
+
+function needsConversion(text: string): boolean {
+  const lock = findLockOfValue(text)
+  return lock === undefined ? isStorageShared : encryptedStorage.isOutdated(lock)
+}
+
+/** Encrypts the plain values of a shared storage, and those under a cheap lock. A value that fails stays as it is. */
+export async function convertStoredResults(): Promise<void> {
+  for (const [key, listed] of await listStoredResults()) {
+    // Another tab may have changed the value since it was listed.
+    const convert = (text: string | undefined) => {
+      const plain = encryptedStorage.decrypt(key, text ?? null)
+      if (plain === null) throw new Error('The value is deleted or locked.')
+      return encryptedStorage.encrypt(key, plain, text ?? null)
+    }
+    if (needsConversion(listed)) await update(key, convert, database).catch(() => undefined)
+  }
+}
 
 export interface StoredFormat<Value> {
   readonly empty: Value
@@ -12,7 +41,7 @@ export interface StoredFormat<Value> {
   serialize(value: Value): string
 }
 
-/** `locked` means that the single file lacks the password, and `refused` that the storage is full or blocked. */
+/** `locked` means that the page lacks the password, and `refused` that the storage is full or blocked. */
 export type StorageProblem = 'locked' | 'damaged' | 'refused'
 
 /**
@@ -71,7 +100,7 @@ export class StoredValue<Value> {
       read(old)
       const text = this.#format.serialize(this.value)
       const replaced = typeof old === 'string' ? old : null
-      written = { text: encryptedStorage?.encrypt(this.#key, text, replaced) ?? text, value: this.value }
+      written = { text: encryptedStorage.encrypt(this.#key, text, replaced), value: this.value }
       changeCount = this.#unsavedChanges.length
       return written.text
     }
@@ -83,17 +112,17 @@ export class StoredValue<Value> {
   #read(text: unknown): StorageProblem | undefined {
     if (text !== this.#stored.text) {
       if (text !== undefined && typeof text !== 'string') return 'damaged'
-      this.missingLock = encryptedStorage?.findMissingLock(this.#key, text ?? null)
+      this.missingLock = encryptedStorage.findMissingLock(this.#key, text ?? null)
       if (this.missingLock) return 'locked'
       try {
-        const plain = text && (encryptedStorage?.decrypt(this.#key, text) ?? text)
+        const plain = text && (encryptedStorage.decrypt(this.#key, text) ?? text)
         this.#stored = { text, value: plain === undefined ? this.#format.empty : this.#format.parse(plain) }
       } catch {
         return 'damaged'
       }
       this.value = this.#unsavedChanges.reduce((value, apply) => apply(value), this.#stored.value)
     }
-    return this.hasUnsavedChanges && encryptedStorage?.hasPassword === false ? 'locked' : undefined
+    return this.hasUnsavedChanges && encryptedStorage.needsPassword ? 'locked' : undefined
   }
 
   /** Also deletes a value that cannot be read. The next `synchronize` brings back a value that the browser has kept. */

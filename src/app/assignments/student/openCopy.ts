@@ -24,7 +24,7 @@ const LOCKED_WORK_ERROR: LinkOpeningError = {
   canRetry: true,
 }
 
-/** Asks a teacher for the password in the single file. Resolves to whether the work can be read and stored. */
+/** Asks a teacher for the password if necessary. Resolves to whether the work can be read and stored. */
 export async function unlockWork(assignmentId: string): Promise<boolean> {
   const draftId = findTeacherDraftId(assignmentId)
   return draftId === undefined || unlockAssignments(draftId)

@@ -8,7 +8,7 @@ import { APP_VERSION } from '../../../engine/version.ts'
 import { storedAnswersSchema } from '../../../loading/readUserActions.ts'
 import { cacheByIdentity, getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { DraftStore } from '../../../store/drafts/DraftStore.ts'
-import { encryptedStorage, privateStorage } from '../../../store/drafts/privateStorage.ts'
+import { privateStorage } from '../../../store/drafts/privateStorage.ts'
 import { listLectureDrafts } from '../../lecture/editor/draftList.ts'
 import { assignmentTitles, lastStudentIds } from './startedAssignments.ts'
 
@@ -31,7 +31,7 @@ export type TypedCode = Readonly<Record<string, string>>
 /** Reads all work, and writes a teacher's trial answers, which are as secret as the answer key. */
 const works = new DraftStore('assignmentWork.', v.parser(workSchema), privateStorage)
 
-/** Writes a student's work, which needs no password in the single file. */
+/** Writes a student's work, which needs no password. */
 const plainWorks = new DraftStore('assignmentWork.', v.parser(workSchema))
 
 /** Returns undefined unless this browser also has the assignment as its teacher. */
@@ -81,7 +81,7 @@ export function updateWork(
   change: (old: StudentWork) => Partial<StudentWork>,
 ): void {
   const old = readWork(assignmentId, studentId)
-  const store = encryptedStorage && findTeacherDraftId(assignmentId) !== undefined ? works : plainWorks
+  const store = findTeacherDraftId(assignmentId) !== undefined ? works : plainWorks
   store.write(formatWorkId(assignmentId, studentId), { ...old, ...change(old) }, true, STORAGE_NOTICE)
   announceWorkChange()
 }

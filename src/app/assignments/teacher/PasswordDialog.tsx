@@ -1,23 +1,30 @@
 import { type FormEvent, useState } from 'react'
-import type { EncryptedStorage, Lock } from '../../../store/drafts/EncryptedStorage.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
+import type { EncryptedStorage } from '../../../store/drafts/EncryptedStorage.ts'
+import type { Lock } from '../../../store/drafts/passwordLock.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ModalDialog } from '../../../ui/dialog/ModalDialog.tsx'
 import styles from './TeacherDialogs.module.css'
 
-/** A file that copies the storage can try passwords at its leisure. */
+/** A page that copies the storage can try passwords at its leisure. */
 const MIN_PASSWORD_LENGTH = 8
+
+const OTHER_PAGES =
+  location.protocol === 'file:' ? 'other HTML files on this computer' : `other pages on ${location.hostname}`
+
+/** Any password can `store` new work, but only its own password can `open` or `present` a draft. */
+export type PasswordPurpose = 'store' | 'open' | 'present'
 
 interface Props {
   readonly storage: EncryptedStorage
   /** Undefined if the teacher has no password yet. */
   readonly lock: Lock | undefined
-  /** False if the teacher wants a draft that only its own password opens. */
-  readonly allowsNewPassword: boolean
-  readonly isForOlderDrafts: boolean
+  readonly purpose: PasswordPurpose
+  readonly hasUnprotectedWork: boolean
   onClose(isUnlocked: boolean): void
 }
 
-export function PasswordDialog({ storage, lock: storedLock, allowsNewPassword, isForOlderDrafts, onClose }: Props) {
+export function PasswordDialog({ storage, lock: storedLock, purpose, hasUnprotectedWork, onClose }: Props) {
   const [lock, setLock] = useState(storedLock)
   const [error, setError] = useState('')
   const [isChecking, setIsChecking] = useState(false)
@@ -31,9 +38,13 @@ export function PasswordDialog({ storage, lock: storedLock, allowsNewPassword, i
     if (isNew && password !== repeated) return setError('The two passwords differ.')
     setError('')
     setIsChecking(true)
-    if (await storage.unlock(password, lock)) return onClose(true)
+    try {
+      if (await storage.unlock(password, lock)) return onClose(true)
+      setError('This password is wrong.')
+    } catch (thrown) {
+      setError(`Could not check the password. ${thrownErrorMessage(thrown)}`)
+    }
     setIsChecking(false)
-    setError('This password is wrong.')
   }
   const startOver = () => {
     setLock(undefined)
@@ -51,33 +62,38 @@ export function PasswordDialog({ storage, lock: storedLock, allowsNewPassword, i
     </label>
   )
   return (
-    <ModalDialog title={isNew ? 'Protect your assignments' : 'Unlock your assignments'} onClose={() => onClose(false)}>
+    <ModalDialog
+      title={isNew ? 'Protect your private work' : 'Unlock your private work'}
+      onClose={() => onClose(false)}
+    >
       <form key={lock} className={styles.body} onSubmit={(event) => void submit(event)}>
         {isNew ? (
           <>
             <p>
-              Other HTML files on this computer, such as a file from a student, can read this page’s storage.{' '}
-              {isForOlderDrafts && 'It holds answers that are not encrypted yet. '}
-              Choose a password that encrypts your assignments.
+              Choose a password that encrypts your speaker notes, unticked stops, answer keys and grading results.
+              Without it, {OTHER_PAGES} could read them in this browser’s storage.
+              {hasUnprotectedWork && ' Some of your work there is not encrypted yet.'}
             </p>
             {field('New password', true)}
             {field('Repeat the password', false)}
             <small>
-              Nobody can recover the password, so also keep the teacher’s file of each assignment.
-              {storedLock !== undefined && ' Your existing assignments keep their old password.'}
+              Nobody can recover the password. So also keep the file of each lecture and assignment, and after grading,
+              download the decisions file.
+              {storedLock !== undefined && ' Your existing drafts and results keep their old password.'}
             </small>
           </>
         ) : (
           <>
-            <p>
-              Your assignments are encrypted, because other HTML files on this computer can read this page’s storage.
-            </p>
+            <p>Your private work is encrypted, because {OTHER_PAGES} can read this browser’s storage.</p>
             {field('Password', true)}
-            {!allowsNewPassword && (
+            {purpose === 'open' && (
               <small>
-                If you have forgotten it, you need the teacher’s file of this assignment. If you have that file, delete
-                the assignment under “All drafts…” on the Teach page, and open the file.
+                If you have forgotten it, you need your own file of this lecture or assignment. If you have that file,
+                delete the draft under “All drafts…” on the Teach page, and open the file.
               </small>
+            )}
+            {purpose === 'present' && (
+              <small>Without the password, you can present what students get: no notes and no unticked stops.</small>
             )}
           </>
         )}
@@ -86,7 +102,8 @@ export function PasswordDialog({ storage, lock: storedLock, allowsNewPassword, i
           <Button type="submit" weight="solid" aria-disabled={isChecking}>
             {isChecking ? 'Please wait…' : isNew ? 'Set the password' : 'Unlock'}
           </Button>
-          {!isNew && allowsNewPassword && <Button onClick={startOver}>Use a new password</Button>}
+          {!isNew && purpose === 'store' && <Button onClick={startOver}>Use a new password</Button>}
+          {purpose === 'present' && <Button onClick={() => onClose(false)}>Continue without the password</Button>}
         </div>
       </form>
     </ModalDialog>

@@ -2,7 +2,7 @@ import { registerTeacherAccess } from '../../../store/drafts/teacherAccess.ts'
 import { listLectureDrafts } from '../../lecture/editor/draftList.ts'
 import { unlockAssignments } from './unlockAssignments.tsx'
 
-/** Lets the job editor of the single file encrypt a teacher's drafts, which may hold a sample solution. */
+/** Lets the job editor encrypt a teacher's drafts in a shared storage, because they may hold a sample solution. */
 export const protectCodeDrafts = (): void =>
   registerTeacherAccess({
     hasAssignments: () => listLectureDrafts().some(({ assignmentId }) => assignmentId !== undefined),

@@ -1,66 +1,73 @@
-import { isStorageBlocked, writeToStorage } from '../../../store/drafts/browserStorage.ts'
-import type { Lock } from '../../../store/drafts/EncryptedStorage.ts'
-import { encryptedStorage, privateStorage } from '../../../store/drafts/privateStorage.ts'
+import { isStorageBlocked } from '../../../store/drafts/browserStorage.ts'
+import { findLockOfValue } from '../../../store/drafts/EncryptedStorage.ts'
+import type { Lock } from '../../../store/drafts/passwordLock.ts'
+import { encryptedStorage } from '../../../store/drafts/privateStorage.ts'
 import { askInDialog } from '../../../ui/dialog/askInDialog.tsx'
-import { announceDraftChange, lectureDraftStore, listLectureDrafts } from '../../lecture/editor/draftList.ts'
-import { listKeysOfWork, storeDraftList } from '../../lecture/editor/draftStorage.ts'
-import { PasswordDialog } from './PasswordDialog.tsx'
+import { lectureDraftStore, listLectureDrafts } from '../../lecture/editor/draftList.ts'
+import { listStoredResults } from '../results/StoredValue.ts'
+import { convertPrivateWork, listUnprotectedKeys } from './convertPrivateWork.ts'
+import { PasswordDialog, type PasswordPurpose } from './PasswordDialog.tsx'
 
-const listAssignmentDrafts = () => listLectureDrafts().filter(({ assignmentId }) => assignmentId !== undefined)
+const findMissingLockOfDraft = (id: string): Lock | undefined =>
+  encryptedStorage.findMissingLock(lectureDraftStore.keyOf(id))
 
-/** Lists the teacher's drafts and trial answers that the single file of version 1.0 has stored as plain text. */
-export function listUnprotectedKeys(): string[] {
-  return listAssignmentDrafts()
-    .flatMap(({ id, assignmentId = '' }) => [lectureDraftStore.keyOf(id), ...listKeysOfWork(assignmentId)])
-    .filter((key) => localStorage.getItem(key) !== null && !encryptedStorage?.isEncrypted(key))
+/** New work gets the password that the teacher already has. */
+async function findExistingLock(): Promise<Lock | undefined> {
+  const ofDraft = listLectureDrafts().flatMap(({ id }) => findMissingLockOfDraft(id) ?? [])[0]
+  return ofDraft ?? (await listStoredResults()).flatMap(([, text]) => findLockOfValue(text) ?? [])[0]
 }
 
-function encryptUnprotectedValues(): void {
-  // An older list lacks the assignments' IDs, which only an open draft could supply afterward.
-  storeDraftList(listLectureDrafts())
-  // One write replaces the plain value, which therefore stays if the browser refuses the write.
-  for (const key of listUnprotectedKeys()) writeToStorage(privateStorage, key, localStorage.getItem(key) ?? '')
-  announceDraftChange()
-}
-
-async function askForPassword(draftId: string | undefined, lockOfResults: Lock | undefined): Promise<boolean> {
-  const storage = encryptedStorage
-  // Without a storage, the drafts stay in this page's memory.
-  if (storage === undefined || isStorageBlocked()) return true
-  const findLock = (id: string) => storage.findMissingLock(lectureDraftStore.keyOf(id))
-  const lockOfDraft = draftId === undefined ? undefined : findLock(draftId)
-  const needed = lockOfDraft ?? (lockOfResults && !storage.isOpen(lockOfResults) ? lockOfResults : undefined)
-  if (needed === undefined && storage.hasPassword) return true
-  const lock = needed ?? listAssignmentDrafts().flatMap(({ id }) => findLock(id) ?? [])[0]
+async function askForPassword(wanted: Lock | undefined, purpose: PasswordPurpose): Promise<boolean> {
+  const needed = wanted !== undefined && !encryptedStorage.isOpen(wanted) ? wanted : undefined
+  // Without a storage, the work stays in this page's memory.
+  if (needed === undefined && (!encryptedStorage.needsPassword || isStorageBlocked())) return true
+  const lock = needed ?? (await findExistingLock())
   const isUnlocked = await askInDialog<boolean>((answer) => (
     <PasswordDialog
-      storage={storage}
+      storage={encryptedStorage}
       lock={lock}
-      allowsNewPassword={lockOfDraft === undefined}
-      isForOlderDrafts={listUnprotectedKeys().length > 0}
+      purpose={purpose}
+      hasUnprotectedWork={listUnprotectedKeys().length > 0}
       onClose={answer}
     />
   ))
-  if (isUnlocked) encryptUnprotectedValues()
+  if (isUnlocked) await convertPrivateWork()
   return isUnlocked
 }
 
 let pendingRequest: Promise<boolean> | undefined
 
-/**
- * Makes sure that this page can store assignments, and read the given draft or grading results. The single file asks
- * for the password once after each load. Resolves to false if the teacher cancels.
- */
-export async function unlockAssignments(draftId?: string, lockOfResults?: Lock): Promise<boolean> {
-  if (!import.meta.env.IS_SINGLE_FILE) return true
-  // Several parts of a page may ask at once, and they share one dialog.
+/** Several parts of a page may ask at once, and they share one dialog. */
+async function requestPassword(findLock: () => Lock | undefined, purpose: () => PasswordPurpose): Promise<boolean> {
   while (pendingRequest) if (!(await pendingRequest)) return false
-  pendingRequest = askForPassword(draftId, lockOfResults).finally(() => {
+  pendingRequest = askForPassword(findLock(), purpose()).finally(() => {
     pendingRequest = undefined
   })
   return pendingRequest
 }
 
-export async function protectAssignments(): Promise<void> {
-  if (await unlockAssignments()) encryptUnprotectedValues()
+/**
+ * Makes sure that this page can store private work, and read the given draft or grading results. With a shared storage,
+ * it asks for the password once after each load. Resolves to false if the teacher cancels.
+ */
+export function unlockAssignments(draftId?: string, lockOfResults?: Lock): Promise<boolean> {
+  const findLockOfDraft = () => (draftId === undefined ? undefined : findMissingLockOfDraft(draftId))
+  return requestPassword(
+    () => findLockOfDraft() ?? lockOfResults,
+    () => (findLockOfDraft() === undefined ? 'store' : 'open'),
+  )
+}
+
+/** Resolves to false if the teacher chooses to present only what students get. */
+export const unlockToPresent = (lock: Lock): Promise<boolean> =>
+  requestPassword(
+    () => lock,
+    () => 'present',
+  )
+
+/** Resolves to false if the teacher cancels. */
+export async function protectPrivateWork(): Promise<boolean> {
+  const isUnlocked = await unlockAssignments()
+  if (isUnlocked) await convertPrivateWork()
+  return isUnlocked
 }

@@ -12,10 +12,10 @@ interface StoredLectureDraft {
   readonly longTexts?: unknown
 }
 
-/** Reads every draft, and writes the drafts of assignments, which hold answer keys. */
+/** Reads every draft, and writes the private drafts. */
 export const lectureDraftStore = new DraftStore<StoredLectureDraft>('draft.', Object, privateStorage)
 
-/** Writes the drafts of lectures, which need no password in the single file. */
+/** Writes the drafts that need no password. */
 export const plainDraftStore = new DraftStore<StoredLectureDraft>('draft.', Object)
 
 /** The stored list of drafts. The whole list is a single value, stored under the id `''`. */

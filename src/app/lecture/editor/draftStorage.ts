@@ -1,10 +1,12 @@
-import { lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
+import { type LectureDocument, lectureToJsonValue } from '../../../engine/lecture/lecture.ts'
 import { findById, idsOfItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import type { DraftListEntry } from '../../../loading/stored/readDraftList.ts'
-import { type StorageRefusalNotice, writeToStorage } from '../../../store/drafts/browserStorage.ts'
+import { isStorageBlocked, type StorageRefusalNotice, writeToStorage } from '../../../store/drafts/browserStorage.ts'
 import { listStorageKeys } from '../../../store/drafts/DraftStore.ts'
 import { encryptedStorage } from '../../../store/drafts/privateStorage.ts'
+import { protectInk } from '../../ink/inkStorage.ts'
+import { type DraftFilesStatus, deleteDraftFiles, storeDraftFiles, useDraftFilesStatus } from './draftFiles.ts'
 import {
   announceDraftChange,
   lectureDraftListStore,
@@ -12,6 +14,7 @@ import {
   listLectureDrafts,
   plainDraftStore,
 } from './draftList.ts'
+import { describeContents, findLockOfDraft, isDraftLocked, needsEncryption } from './draftPrivacy.ts'
 import { type LectureDraft, listOriginalHeadlines } from './model/lectureDraft.ts'
 import { draftToTruncatedLecture } from './model/longTexts.ts'
 
@@ -31,21 +34,53 @@ export function storeDraftList(entries: DraftListEntry[]): void {
   announceDraftChange()
 }
 
-/** Stores a draft in the browser. Returns false if the storage is full or blocked. */
-export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): boolean {
+/** The drafts that are only in this page's memory until the teacher enters the password. */
+const draftsWithoutPassword = new Map<string, { readonly draft: LectureDraft; readonly isEdited: boolean }>()
+
+/** Stores a draft in the browser. `findSaveStatus` tells whether that has worked. */
+export function storeDraft(id: string, draft: LectureDraft, isEdited: boolean): void {
   const stored = findById(listLectureDrafts(), id)
+  const { lecture, longTexts } = draftToTruncatedLecture(draft)
   const entry = {
     id,
     title: draft.title,
     originalTitle: stored?.originalTitle ?? stored?.title ?? draft.title,
     isEdited,
     ...(draft.assignment && { assignmentId: draft.id }),
+    contents: describeContents(lecture),
   }
-  const { lecture, longTexts } = draftToTruncatedLecture(draft)
+  const wasPlain = findLockOfDraft(id) === undefined
+  const isEncrypted = needsEncryption(entry)
+  const lacksPassword =
+    isEncrypted && (wasPlain ? encryptedStorage.needsPassword && !isStorageBlocked() : isDraftLocked(id))
   const content = { file: lectureToJsonValue(lecture), originalClaims: listOriginalHeadlines(draft), longTexts }
-  const isStored = (draft.assignment ? lectureDraftStore : plainDraftStore).write(id, content, isEdited, REFUSAL_NOTICE)
-  storeDraftList([entry, ...otherEntries(id)])
-  return isStored
+  const store = isEncrypted ? lectureDraftStore : plainDraftStore
+  const isStored = store.write(id, content, isEdited, lacksPassword ? 'alreadyShown' : REFUSAL_NOTICE)
+  if (lacksPassword) draftsWithoutPassword.set(id, { draft, isEdited })
+  else draftsWithoutPassword.delete(id)
+  // After a refusal, the storage still has the older version, which the entry must describe after a reload.
+  storeDraftList([isStored || !stored ? entry : { ...stored, title: entry.title, isEdited }, ...otherEntries(id)])
+  if (isStored) storeRestOfDraft(id, lecture, wasPlain)
+}
+
+/** Gives the PDFs and the ink of a stored draft the same protection as its text. */
+export function storeRestOfDraft(id: string, lecture: LectureDocument, wasPlain = false): void {
+  if (findLockOfDraft(id) !== undefined) protectInk(lecture)
+  storeDraftFiles(id, lecture, wasPlain)
+}
+
+/** Call this after the teacher has entered a password. */
+export function storeUnsavedDrafts(): void {
+  for (const [id, { draft, isEdited }] of [...draftsWithoutPassword]) storeDraft(id, draft, isEdited)
+}
+
+/** `locked` means that the draft needs a password. */
+export type DraftSaveStatus = 'saved' | 'locked' | DraftFilesStatus
+
+/** A draft is saved only if a reload brings back its text and all its PDFs. */
+export function findSaveStatus(id: string): DraftSaveStatus {
+  if (draftsWithoutPassword.has(id)) return 'locked'
+  return lectureDraftStore.isUnsaved(id) ? 'refused' : (useDraftFilesStatus.getState()[id] ?? 'saved')
 }
 
 /** Returns the text of a draft's lecture file, which is not validated yet. Returns undefined if there is none. */
@@ -63,11 +98,13 @@ export const listKeysOfWork = (assignmentId: string): string[] =>
 
 export function deleteStoredDraft(id: string): void {
   const assignmentId = findById(listLectureDrafts(), id)?.assignmentId
+  deleteDraftFiles(id)
+  draftsWithoutPassword.delete(id)
   lectureDraftStore.delete(id)
   // Trial answers under a forgotten password could never be read or replaced.
   if (assignmentId !== undefined)
     for (const key of listKeysOfWork(assignmentId))
-      if (encryptedStorage?.findMissingLock(key)) localStorage.removeItem(key)
+      if (encryptedStorage.findMissingLock(key)) localStorage.removeItem(key)
   storeDraftList(otherEntries(id))
 }
 

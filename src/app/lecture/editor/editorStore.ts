@@ -2,6 +2,7 @@ import { create } from 'zustand'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { keepInkThroughEdit } from '../../ink/screenNames.ts'
+import { notePagesOfPdfs } from '../privateLectures.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
 import { type KeyStepChange, updateDraftKeyStep } from './model/draftEdits.ts'
@@ -26,8 +27,6 @@ interface EditorState {
   readonly redoStack: readonly Snapshot[]
   /** The text field that the last edit changed. Consecutive edits of one field are undone together. */
   readonly typedField: string | undefined
-  /** False if the browser refused to store the last change. */
-  readonly isStored: boolean
   /** Describes the last change for screen readers. */
   readonly announcement: string
 }
@@ -47,7 +46,6 @@ const CLOSED: EditorState = {
   undoStack: [],
   redoStack: [],
   typedField: undefined,
-  isStored: true,
   announcement: '',
 }
 
@@ -56,10 +54,11 @@ export const useLectureEditor = create<EditorState>()(() => CLOSED)
 export const useEditorTerms = (): EditorTerms => useLectureEditor(({ draft }) => getEditorTerms(draft))
 
 /** Opens a stored draft with an empty undo history. */
-export function showDraft(draftId: string, draft: LectureDraft, isStored: boolean): void {
+export function showDraft(draftId: string, draft: LectureDraft): void {
   const selected = (listDraftStops(draft)[0] ?? draft.sections[0])?.id
   rememberOpenDraft(draftId)
-  useLectureEditor.setState({ ...CLOSED, draftId, draft, selected, isStored })
+  notePagesOfPdfs(draft)
+  useLectureEditor.setState({ ...CLOSED, draftId, draft, selected })
 }
 
 /** Makes the editor read a draft again, because the stored draft is replaced or deleted. */
@@ -80,7 +79,8 @@ const withTimeOfChange = (draft: LectureDraft): LectureDraft => ({
 export function startDraft(started: LectureDraft, isOwnWork = started.assignment !== undefined): void {
   for (const { id, isEdited } of listLectureDrafts()) if (isEdited === false) deleteStoredDraft(id)
   const [draftId, draft] = started.assignment ? [started.id, withTimeOfChange(started)] : [createDraftId(), started]
-  showDraft(draftId, draft, storeDraft(draftId, draft, isOwnWork))
+  storeDraft(draftId, draft, isOwnWork)
+  showDraft(draftId, draft)
 }
 
 /** Ends a series of keystrokes in one field. The next keystroke starts a new edit. */
@@ -145,5 +145,6 @@ function commit({ draft: changed, selected }: Snapshot, changes: Partial<EditorS
   const { draftId, draft: before = changed } = useLectureEditor.getState()
   const draft = changed.assignment ? withTimeOfChange(keepEarlierVersions(before, changed, kind)) : changed
   keepInkThroughEdit(before, draft)
-  useLectureEditor.setState({ draft, selected, ...changes, isStored: storeDraft(draftId, draft, true) })
+  storeDraft(draftId, draft, true)
+  useLectureEditor.setState({ draft, selected, ...changes })
 }

@@ -1,12 +1,13 @@
 import { withNewHiddenInputs } from '../../../assignments/hiddenInputs.ts'
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
-import type { LectureWithOptionalIds } from '../../../engine/lecture/lectureIds.ts'
+import { type LectureWithOptionalIds, withLectureIds } from '../../../engine/lecture/lectureIds.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { findById } from '../../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { findTopicOfChapter } from '../../../labs/topics.ts'
 import type { DraftListEntry } from '../../../loading/stored/readDraftList.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, showLoadErrorNotice, useNotices } from '../../../store/notices.ts'
+import { mainView } from '../../../store/view.ts'
 import { haveSameContent } from '../../assignments/teacher/assignmentVersions.ts'
 import { BUILT_IN_ASSIGNMENTS } from '../../assignments/teacher/builtInAssignments.ts'
 import { adoptAssignment, findDraftOfAssignment } from '../../assignments/teacher/currentAssignments.tsx'
@@ -15,10 +16,12 @@ import { navigateToPath } from '../../routing/openPath.ts'
 import { readLectureBundle, readLectureFiles } from '../lectureFiles.ts'
 import { PREPARED_LECTURES } from '../lectureTitles.ts'
 import { findBuiltInLectureId, loadBuiltInLecture, showLectureWarnings } from '../loadLecture.ts'
+import { isPrivateLecture } from '../privateLectures.ts'
 import { formatTitleOrUntitled, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 import { showDraftNotice } from './draftNotice.ts'
-import { deleteStoredDraft, findLastOpenDraft, readStoredDraft } from './draftStorage.ts'
-import { showDraft, startDraft, useLectureEditor } from './editorStore.ts'
+import { findContents, isDraftLocked } from './draftPrivacy.ts'
+import { deleteStoredDraft, findLastOpenDraft, readStoredDraft, storeRestOfDraft } from './draftStorage.ts'
+import { closeDraftIfOpen, showDraft, startDraft, useLectureEditor } from './editorStore.ts'
 import {
   createLectureDraft,
   createRandomLectureId,
@@ -26,13 +29,17 @@ import {
   EMPTY_LECTURE,
   type LectureDraft,
 } from './model/lectureDraft.ts'
+import { draftToTruncatedLecture } from './model/longTexts.ts'
 import { readLectureOfDraft, unlockDraft } from './readDraft.ts'
 
 /** Loads a stored draft into the editor. Returns false if the draft cannot be read. */
 async function loadStoredDraft(id: string): Promise<boolean> {
   const lecture = await readLectureOfDraft(id)
   if (lecture === undefined) return false
-  showDraft(id, createLectureDraft(lecture, readStoredDraft(id)?.originalClaims), !lectureDraftStore.isUnsaved(id))
+  const draft = createLectureDraft(lecture, readStoredDraft(id)?.originalClaims)
+  showDraft(id, draft)
+  // The tab that stored the draft may have closed before its PDFs were stored.
+  if (!lectureDraftStore.isUnsaved(id)) storeRestOfDraft(id, draftToTruncatedLecture(draft).lecture)
   return true
 }
 
@@ -45,7 +52,11 @@ let stopWatchingOtherTabs: (() => void) | undefined
 export async function ensureOpenDraft(): Promise<void> {
   stopWatchingOtherTabs?.()
   stopWatchingOtherTabs = lectureDraftStore.watchOtherTabs((id) => {
-    if (id === useLectureEditor.getState().draftId) void loadStoredDraft(id)
+    if (id !== useLectureEditor.getState().draftId) return
+    if (!isDraftLocked(id)) return void loadStoredDraft(id)
+    // The other tab has encrypted the draft, so this tab's version is outdated.
+    closeDraftIfOpen(id)
+    if (mainView.getState().page?.kind === 'editor') navigateToPath('/teach')
   })
   if (useLectureEditor.getState().draft !== undefined) return
   const id = findLastOpenDraft()
@@ -90,8 +101,27 @@ const isTemplate = (lecture: LectureWithOptionalIds): boolean =>
   (findById([...PREPARED_LECTURES, ...BUILT_IN_ASSIGNMENTS], lecture.id) ?? findTopicOfChapter(lecture.id ?? '')) !==
     undefined
 
-/** Opens a lecture or an assignment in the editor. A built-in one is copied. */
+/**
+ * Opens a lecture or an assignment in the editor. A built-in one is copied. If the lecture is what the students of a
+ * draft get, that draft opens, because only the draft has the notes and the unticked stops.
+ */
 export function editLecture(lecture: LectureWithOptionalIds): void {
+  const mayBeCopy = !isTemplate(lecture) && !lecture.assignment && !isPrivateLecture(withLectureIds(lecture))
+  const own = mayBeCopy ? listLectureDrafts().find((draft) => findContents(draft)?.lectureId === lecture.id) : undefined
+  if (own) continueOwnDraft(own.id, lecture).catch(() => showLoadErrorNotice('the draft'))
+  else editAsNewDraft(lecture)
+}
+
+async function continueOwnDraft(id: string, opened: LectureWithOptionalIds): Promise<void> {
+  await reopenDraftInEditor(id)
+  if (useLectureEditor.getState().draftId !== id) return
+  showDraftNotice('This is your draft of the lecture', ['It may differ from the copy that you have opened.'], {
+    label: 'Edit that copy instead',
+    run: () => editAsNewDraft(opened),
+  })
+}
+
+function editAsNewDraft(lecture: LectureWithOptionalIds): void {
   if (lecture.assignment?.student_copy) {
     const lines = ['It has no answers. Open the teacher’s file of this assignment instead.']
     return void showErrorNotice('The students’ copy cannot be edited', lines, NOTICE_UNTIL_PAGE_CHANGES)
@@ -154,7 +184,7 @@ export async function editLectureFile(file: File): Promise<void> {
   try {
     const read = await readLectureBundle(await readLectureFiles(file))
     if (!read.ok) return void refuse(formatErrorLines(read.errors))
-    editLecture(read.lecture)
+    editAsNewDraft(read.lecture)
     showLectureWarnings(read.warnings, (page) => page?.kind === 'editor')
   } catch (error) {
     refuse([thrownErrorMessage(error)])

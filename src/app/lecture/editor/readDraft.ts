@@ -1,20 +1,32 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { findById } from '../../../engine/text/collections.ts'
+import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { downloadFile } from '../../../ui/dom/download.ts'
-import { unlockAssignments } from '../../assignments/teacher/unlockAssignments.tsx'
+import { unlockAssignments, unlockToPresent } from '../../assignments/teacher/unlockAssignments.tsx'
 import { parseLectureFileText } from '../loadLecture.ts'
 import { listLectureDrafts } from './draftList.ts'
+import { findLockOfDraft, isDraftLocked } from './draftPrivacy.ts'
 import { readStoredDraft } from './draftStorage.ts'
 import { restoreOverlongFields } from './model/longTexts.ts'
 
 /** By draft ID. An unchanged draft gives the same object, so that its pages need not compute anything again. */
 const lastRead = new Map<string, { readonly source: string; readonly lecture: LectureDocument }>()
 
-/** Resolves to false if the draft needs the single file's password, and the user cancels. */
+/** Resolves to false if the draft needs a password, and the user cancels. An assignment needs one for every change. */
 export const unlockDraft = async (id: string): Promise<boolean> =>
-  findById(listLectureDrafts(), id)?.assignmentId === undefined || unlockAssignments(id)
+  (findById(listLectureDrafts(), id)?.assignmentId === undefined && !isDraftLocked(id)) || unlockAssignments(id)
+
+/** Like `readLectureOfDraft`, but without the password, it returns what the draft's students get. */
+export async function readDraftToPresent(id: string): Promise<LectureDocument | undefined> {
+  const lock = findLockOfDraft(id)
+  if (lock === undefined || (await unlockToPresent(lock))) return readLectureOfDraft(id)
+  const { readStudentParts } = await import('../storedStudentParts.ts')
+  return readStudentParts(id).catch(
+    (error) => void showErrorNotice('Could not present the draft without the password', [thrownErrorMessage(error)]),
+  )
+}
 
 /**
  * Returns a stored draft with its whole texts, even those that are too long for a file. Resolves to undefined if the

@@ -1,7 +1,7 @@
 /** @module-tag slow */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { listLectureDrafts } from '../../../../src/app/lecture/editor/draftList.ts'
-import { readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
+import { findSaveStatus, readStoredDraft } from '../../../../src/app/lecture/editor/draftStorage.ts'
 import {
   editDraft,
   editKeyStep,
@@ -113,8 +113,8 @@ test('if the storage is full, the user is told and the draft stays available in 
   }
   vi.stubGlobal('localStorage', { getItem: localStorage.getItem.bind(localStorage), setItem })
   typeTitle('not stored')
-  const { draftId, isStored } = editor()
-  expect(isStored).toBe(false)
+  const { draftId } = editor()
+  expect(findSaveStatus(draftId)).toBe('refused')
   expect(useNotices.getState().notices).toMatchObject([{ kind: 'error' }])
   startDraft(sampleDraft())
   expect(storedTitle(draftId)).toBe('not stored')

@@ -17,6 +17,7 @@ import { type LectureDraft, listDraftStops, locateDraftItem } from '../model/lec
 import { draftToTruncatedLecture } from '../model/longTexts.ts'
 import { ensureOpenDraft } from '../openDraft.ts'
 import { useLectureStopAnalysis } from '../useLectureStopAnalysis.ts'
+import { DraftSaveIndicator } from './DraftSaveIndicator.tsx'
 import { DraftsDialog, NewLectureDraftButtons } from './DraftsDialog.tsx'
 import { KeyStepForm } from './KeyStepForm.tsx'
 import { KeyStepListOfLectureStop } from './KeyStepListOfLectureStop.tsx'
@@ -75,7 +76,7 @@ function PreviewAfterTyping({ lecture, screen }: ComponentProps<typeof LectureSc
 }
 
 function EditorColumns({ draft }: { draft: LectureDraft }) {
-  const { draftId, selected, isStored } = useLectureEditor()
+  const { draftId, selected } = useLectureEditor()
   const terms = useEditorTerms()
   const [showsDrafts, setShowsDrafts] = useState(false)
   const { lecture } = draftToTruncatedLecture(draft)
@@ -91,9 +92,7 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
         <div className={styles.heading}>
           <h2>Preview</h2>
           {!draft.assignment && <span className={styles.subtitle}>as it will be projected</span>}
-          <span className={isStored ? styles.saved : styles.unsaved}>
-            {isStored ? 'Draft saved in this browser' : 'Draft not saved: the storage is full or blocked'}
-          </span>
+          <DraftSaveIndicator />
           <Button weight="quiet" onClick={() => setShowsDrafts(true)}>
             All drafts…
           </Button>
