@@ -8,7 +8,7 @@
 import { type NumberNotation, readNumber } from './entryNumbers.ts'
 import { type EntryWords, isContentWord } from './entryWords.ts'
 
-/** NaN stands for a value that the text alone does not determine, such as that of "N - W + 1" or of a vector. */
+/** NaN represents a value that the text alone does not determine, such as that of "N - W + 1" or of a vector. */
 type Value = number
 
 const FUNCTIONS: Readonly<Record<string, (...values: Value[]) => Value>> = {

@@ -67,18 +67,16 @@ const hedges = fc.constantFrom(
     .concat('~A', '≈ A', '> A', '>= A', '≤ A', '!= A', 'A?', 'A+', 'A ± 1', 'A...', 'A thousand', 'A GB', 'GB: A'),
 )
 const secondCandidates = fc.constantFrom(
-  ...[
-    'A or B',
-    'A / B',
-    'A (B)',
-    'A (or B)',
-    'A (or maybe B+1)',
-    'A = B',
-    'A: B',
-    'A, maybe B',
-    'A, no, B',
-    'not A but B',
-  ],
+  'A or B',
+  'A / B',
+  'A (B)',
+  'A (or B)',
+  'A (or maybe B+1)',
+  'A = B',
+  'A: B',
+  'A, maybe B',
+  'A, no, B',
+  'not A but B',
 )
 const fillIn = (template: string, first: string, second = ''): string =>
   template.replace(/\b[AB]\b/g, (name) => (name === 'A' ? first : second))
@@ -115,9 +113,10 @@ test('one of the offered readings of an ambiguous number is the number that was 
       const entry = { kind: 'number', correct, unit: 'MB' } as const
       const typed = spell(correct) + unit
       const { readings = [{ text: typed }] } = parseOwnEntry(HEADLINE, entry, typed)
-      expect(readings.map(({ text }) => markQuestion(entry, text)).sort(), typed).toEqual(
-        [0, 1].slice(-readings.length),
-      )
+      expect(
+        readings.map(({ text }) => markQuestion(entry, text)).sort((a, b) => Number(a) - Number(b)),
+        typed,
+      ).toEqual([0, 1].slice(-readings.length))
     }),
     SETTINGS,
   )
