@@ -16,7 +16,6 @@ export interface ArchivedCodeDraft<Draft> {
   readonly draft: Draft
 }
 
-const MAX_EARLIER_DRAFTS = 15
 /**
  * Input files with more characters than this are stored separately from the code. The code is then saved even if the
  * files exceed the browser's quota (about 5 million characters), and a keystroke does not save the files again.
@@ -25,6 +24,10 @@ const MAX_INLINE_INPUT_LENGTH = 100_000
 
 export const hasLargeInputFiles = ({ files = [] }: CodeDraft): boolean =>
   files.reduce((sum, { text }) => sum + text.length, 0) > MAX_INLINE_INPUT_LENGTH
+
+/** Returns a draft as the list of earlier drafts stores it. */
+export const withoutLargeInputFiles = <Draft extends CodeDraft>(draft: Draft): Draft =>
+  hasLargeInputFiles(draft) ? { ...draft, files: undefined } : draft
 
 type Stored<Draft> = Draft & { readonly hasSeparateInput?: true }
 
@@ -108,13 +111,27 @@ export class CodeDraftStore<Draft extends CodeDraft> {
    * draft.
    */
   keepAsEarlier(draft: Draft, savedAt_ms = Date.now()): boolean {
-    const kept = hasLargeInputFiles(draft) ? { ...draft, files: undefined } : draft
-    const isSame = (other: Draft) => haveSameJsonText(other, kept)
-    const earlier = this.listEarlier()
-    const others = earlier.filter((other) => !isSame(other.draft)).slice(0, MAX_EARLIER_DRAFTS - 1)
-    for (const other of earlier) if (!others.includes(other)) this.#earlier.delete(String(other.savedAt.getTime()))
+    const kept = withoutLargeInputFiles(draft)
+    const duplicates = this.listEarlier().filter((other) => haveSameJsonText(other.draft, kept))
+    if (duplicates.some(({ savedAt }) => savedAt.getTime() === savedAt_ms && this.#isEarlierStored(savedAt)))
+      return true
     let time_ms = savedAt_ms
     while (this.#earlier.read(String(time_ms)) !== undefined) time_ms++
-    return this.#earlier.write(String(time_ms), kept)
+    const isStored = this.#earlier.write(String(time_ms), kept)
+    // If the storage is full, a stored duplicate is the only copy that survives a reload.
+    if (!isStored && duplicates.some(({ savedAt }) => this.#isEarlierStored(savedAt))) {
+      this.#earlier.delete(String(time_ms))
+      return true
+    }
+    for (const { savedAt } of duplicates) this.deleteEarlier(savedAt)
+    return isStored
+  }
+
+  #isEarlierStored(savedAt: Date): boolean {
+    return !this.#earlier.isUnsaved(String(savedAt.getTime()))
+  }
+
+  deleteEarlier(savedAt: Date): void {
+    this.#earlier.delete(String(savedAt.getTime()))
   }
 }

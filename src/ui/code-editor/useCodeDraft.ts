@@ -1,10 +1,11 @@
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import { haveSameJsonText } from '../../engine/text/canonical.ts'
 import {
   type ArchivedCodeDraft,
   type CodeDraft,
   type CodeDraftStore,
   hasLargeInputFiles,
+  withoutLargeInputFiles,
 } from '../../store/drafts/CodeDraftStore.ts'
 import { getRunBeingEdited } from '../../store/session/editScenario.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -24,6 +25,8 @@ interface CodeDraftState<Draft> {
   readonly edit: CodeDraftUpdater<Draft>
   /** Adds the draft to the earlier drafts. Call it before replacing the user's code. */
   keepAsEarlier(): void
+  /** Present while the editor shows an earlier draft. Deletes that draft, and offers Undo. */
+  readonly deleteEarlier: (() => void) | undefined
   /** Calls `applyDraft`, which puts the draft into the open scenario, and then removes the draft from the editor. */
   finish(applyDraft: () => void): void
 }
@@ -63,6 +66,24 @@ export function useCodeDraft<Draft extends CodeDraft>(
     else store.write(id, next, latest.current)
     show(next)
   }
+  // A map, because the draft is looked up at every keystroke and the list has no limit.
+  const earlierByJson = useMemo(
+    () => new Map(earlierDrafts.map((item) => [JSON.stringify(item.draft), item])),
+    [earlierDrafts],
+  )
+  const shownEarlier = earlierByJson.get(JSON.stringify(withoutLargeInputFiles(draft)))
+  const deleteEarlier = ({ savedAt }: ArchivedCodeDraft<Draft>) => {
+    store.deleteEarlier(savedAt)
+    setEarlierDrafts(store.listEarlier())
+    // If the editor kept the code, choosing another draft would add it to the list again.
+    save(unedited)
+    const undo = () => {
+      store.keepAsEarlier(draft, savedAt.getTime())
+      setEarlierDrafts(store.listEarlier())
+      save(draft)
+    }
+    setRemoval({ message: 'Deleted the draft.', undo })
+  }
   const unsavedPart = store.findUnsavedPart(id)
   return {
     draft,
@@ -82,6 +103,7 @@ export function useCodeDraft<Draft extends CodeDraft>(
       store.keepAsEarlier(latest.current)
       setEarlierDrafts(store.listEarlier())
     },
+    deleteEarlier: shownEarlier && (() => deleteEarlier(shownEarlier)),
     finish(applyDraft) {
       const before = getRunBeingEdited()
       applyDraft()

@@ -82,11 +82,21 @@ test('if the input does not fit, the code survives, no older input returns, and 
   ])
 })
 
-test('the 15 newest earlier drafts are kept', () => {
+test('no earlier draft is dropped to make room for a new one', () => {
   for (let n = 0; n <= 20; n++) sparkProgramDraftStore.keepAsEarlier({ program: `${n}` }, n)
   sparkProgramDraftStore.keepAsEarlier({ program: 'mine' })
   const programs = sparkProgramDraftStore.listEarlier().map(({ draft }) => draft.program)
-  expect([programs.length, programs[0], programs.at(-1)]).toEqual([15, 'mine', '7'])
+  expect([programs.length, programs[0], programs.at(-1)]).toEqual([22, 'mine', '0'])
+})
+
+test('a full storage does not lose an earlier draft that is added again', () => {
+  const values = {}
+  limitStorage(100, values)
+  sparkProgramDraftStore.keepAsEarlier({ program: 'mine' }, 1)
+  limitStorage(0, values)
+  sparkProgramDraftStore.keepAsEarlier({ program: 'mine' }, 2)
+  reload()
+  expect(sparkProgramDraftStore.listEarlier()).toEqual([{ savedAt: new Date(1), draft: { program: 'mine' } }])
 })
 
 describe('drafts of earlier releases', () => {

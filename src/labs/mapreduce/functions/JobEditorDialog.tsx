@@ -114,6 +114,12 @@ function JobEditor({ scenario, location, runsAtOnce, onClose }: JobEditorProps &
     selectJob(0)
     edit(() => next, removed)
   }
+  const deleteDraft = () => {
+    check.cancel()
+    setError(undefined)
+    selectJob(0)
+    drafts.deleteEarlier?.()
+  }
   const openFiles = async (chosen: readonly File[]) => {
     const opened: InputFileDraft[] = []
     const isForPython = isPython || chosen.some(isPythonFileName)
@@ -216,6 +222,11 @@ function JobEditor({ scenario, location, runsAtOnce, onClose }: JobEditorProps &
             onChange={(language) => edit((old) => ({ ...old, isPython: language === 'python' || undefined }))}
           />
           <JobExamplePicker examples={examples} draft={draft} earlierDrafts={earlierDrafts} onChoose={replace} />
+          {drafts.deleteEarlier && (
+            <Button weight="quiet" title="Delete this draft from your earlier drafts" onClick={deleteDraft}>
+              Delete draft
+            </Button>
+          )}
           {isEdited && (
             <Button
               weight="quiet"

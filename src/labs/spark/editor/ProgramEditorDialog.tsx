@@ -107,6 +107,11 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
     if (isProgramEdited) replace(next, 'Your program is now an earlier draft.')
     else edit(() => next)
   }
+  const deleteDraft = () => {
+    check.cancel()
+    setFailure(undefined)
+    drafts.deleteEarlier?.()
+  }
   const openFiles = async (chosen: readonly File[]) => {
     const { program, others, problems } = await readProgramFiles(chosen, language === 'python')
     if (program && isEdited) drafts.keepAsEarlier()
@@ -155,6 +160,11 @@ export function ProgramEditorDialog({ scenario, checksOnOpen, droppedFiles, onCl
                 <option value="">Your earlier drafts…</option>
                 <ArchivedDraftDropdownItems drafts={earlierDrafts} />
               </select>
+            )}
+            {drafts.deleteEarlier && (
+              <Button weight="quiet" title="Delete this draft from your earlier drafts" onClick={deleteDraft}>
+                Delete draft
+              </Button>
             )}
             {isEdited && (
               <Button weight="quiet" onClick={() => replace(unedited, 'Discarded your changes.')}>

@@ -33,6 +33,18 @@ test('an input that is too large for a link stays stored after the run, also wit
   expect([current.draft, current.earlierDrafts[0].draft]).toEqual([draft, draft])
 })
 
+test('the earlier draft on screen can be deleted, and Undo restores it', () => {
+  for (const n of [1, 2]) sparkProgramDraftStore.keepAsEarlier({ program: `draft ${n}` }, n)
+  const before = sparkProgramDraftStore.listEarlier()
+  const editor = openEditor()
+  expect(editor.current.deleteEarlier).toBeUndefined()
+  act(() => editor.current.edit(() => before[1].draft))
+  act(() => editor.current.deleteEarlier())
+  expect([editor.current.draft, sparkProgramDraftStore.listEarlier()]).toEqual([{ program: 'original' }, [before[0]]])
+  act(() => editor.current.removal.undo())
+  expect([editor.current.draft, editor.current.earlierDrafts]).toEqual([{ program: 'draft 1' }, before])
+})
+
 test('a draft is deleted once a link holds its run', () => {
   runDraft({ program: 'edited', files: [{ name: 'small.txt', text: 'a' }] })
   expect(sparkProgramDraftStore.read('original')).toBeUndefined()
