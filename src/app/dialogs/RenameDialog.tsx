@@ -2,6 +2,7 @@ import type { FormEvent } from 'react'
 import { useSession } from '../../store/session/session.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { createMaxLengthInputValidator } from '../../ui/controls/TextTooLongWarning.tsx'
+import { keepInkThroughRename } from '../ink/inkLocation.ts'
 import { renameScenario } from '../routing/newScenario.ts'
 import { Dialog } from './Dialog.tsx'
 import { useDialogs } from './dialogStore.ts'
@@ -15,7 +16,7 @@ export function RenameDialog() {
     event.preventDefault()
     const name = new FormData(event.currentTarget).get('name')
     useDialogs.getState().close()
-    if (typeof name === 'string' && name !== title) renameScenario(name)
+    if (typeof name === 'string' && name !== title) keepInkThroughRename(() => renameScenario(name))
   }
   return (
     <Dialog title="Rename this scenario">

@@ -1,5 +1,7 @@
 import { type Scenario, toScenarioDocument } from '../../engine/scenario/scenario.ts'
+import { readInkNames } from '../../loading/stored/readInk.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
+import { DraftStore } from '../../store/drafts/DraftStore.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
@@ -7,7 +9,7 @@ import { mainView } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
 import { isInLecture, isRunFollowingLectureKeySteps, useLecture } from '../lecture/lectureStore.ts'
-import type { InkLocation } from './inkStorage.ts'
+import { hasInkInDocument, type InkLocation, useInkVersion } from './inkStorage.ts'
 import { hashValue, nameLectureDocument, nameLectureScreen } from './screenNames.ts'
 
 // A cache, because the location is computed at every change of the player.
@@ -16,13 +18,37 @@ const scenarioHashes = new WeakMap<Scenario, string>()
 const hashScenario = (scenario: Scenario): string =>
   getOrCompute(scenarioHashes, scenario, () => hashValue(toScenarioDocument(scenario)))
 
-function nameStepOfRun(run: LoadedRun): string {
-  const branch = run.branch === 0 ? 'main' : hashScenario(scenarioOfCurrentBranch(run))
-  const isSummary = mainView.getState().pane === 'Summary'
-  return `${branch}/${isSummary ? 'summary' : (usePlayer.getState().targetStep ?? run.cursor)}`
+/**
+ * The hash of a scenario includes its title, and stored ink has that hash in its key. So for the hash of each renamed
+ * scenario, this store holds the names of the `run` and the `branch` under which its ink is stored.
+ */
+const namesBeforeRename = new DraftStore<Readonly<Record<string, string>>>('runInkNames.', readInkNames)
+
+const nameRun = ({ source, scenario }: LoadedRun): string =>
+  source.builtIn ?? namesBeforeRename.read(hashScenario(scenario))?.run ?? hashScenario(scenario)
+
+function nameBranch(run: LoadedRun): string {
+  if (run.branch !== 0) return hashScenario(scenarioOfCurrentBranch(run))
+  // Like every edit, renaming turns the branch on screen into the main branch.
+  return (run.source.builtIn === undefined && namesBeforeRename.read(hashScenario(run.scenario))?.branch) || 'main'
 }
 
-const nameRun = ({ source, scenario }: LoadedRun): string => source.builtIn ?? hashScenario(scenario)
+/** Calls `rename`, and gives the renamed run the ink of the run on screen. */
+export function keepInkThroughRename(rename: () => void): void {
+  const before = getRunOfMainSession()
+  rename()
+  const after = getRunOfMainSession()
+  if (before === undefined || after === undefined || after.scenario === before.scenario) return
+  const hasInk = (run: LoadedRun) => hasInkInDocument({ document: `run/${nameRun(run)}`, screen: '' })
+  if (hasInk(after) && !hasInk(before)) return
+  namesBeforeRename.write(hashScenario(after.scenario), { run: nameRun(before), branch: nameBranch(before) }, false)
+  useInkVersion.setState((version) => version + 1, true)
+}
+
+function nameStepOfRun(run: LoadedRun): string {
+  const isSummary = mainView.getState().pane === 'Summary'
+  return `${nameBranch(run)}/${isSummary ? 'summary' : (usePlayer.getState().targetStep ?? run.cursor)}`
+}
 
 /** Returns undefined while the next screen loads. */
 export function findInkLocation(): InkLocation | undefined {
@@ -44,4 +70,6 @@ export function findInkLocation(): InkLocation | undefined {
 }
 
 export const subscribeToInkLocation = (onChange: () => void): (() => void) =>
-  combineCleanups(...[mainView, mainSession, usePlayer, useLecture].map((store) => store.subscribe(onChange)))
+  combineCleanups(
+    ...[mainView, mainSession, usePlayer, useLecture, useInkVersion].map((store) => store.subscribe(onChange)),
+  )
