@@ -3,7 +3,7 @@ import type { ViolationTrackingOptions } from '../engine/run/violations.ts'
 import { loadScenarioFromText } from '../library/loadScenario.ts'
 import { warnOfSkippedActions } from '../library/skippedActionWarnings.ts'
 import { getLoadedProtocol } from '../narration/registry.ts'
-import { createTraceStepFormatter } from '../narration/traceStep.ts'
+import { createTraceStepFormatter, toPrintedTraceStep } from '../narration/traceStep.ts'
 import { warnOfUnreachedKeySteps } from './keyStepWarnings.ts'
 import { JsonLineWriter, printRunResult } from './output.ts'
 import { CliProgressReporter, formatRunProgress, withNodeCreationProgress } from './progress.ts'
@@ -32,7 +32,7 @@ export async function runTraceCommand(
   process.once('SIGINT', interrupt)
   for (let next = stream.next(); next !== undefined; next = stream.next()) {
     const { step, sent } = next
-    if (!lines.add(toTraceStep(step, sent))) continue
+    if (!lines.add(toPrintedTraceStep(toTraceStep(step, sent), scenario))) continue
     await lines.flush()
     if (isInterrupted) break
     // On a terminal, the trace lines already show the progress.

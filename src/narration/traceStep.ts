@@ -8,6 +8,7 @@ import {
 } from '../engine/record/step.ts'
 import type { StepNote } from '../engine/record/stepNote.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
+import { withInfinityAsText } from '../engine/text/withInfinityAsText.ts'
 import type { TraceStep } from '../libraryTypes.ts'
 import type { AnyProtocol } from './registry.ts'
 import { findPseudocodeLine, narrateStepAsText } from './stepSentence.ts'
@@ -62,6 +63,13 @@ export function createTraceStepFormatter(
     }
   }
 }
+
+/**
+ * Prepares a step for `JSON.stringify`. The search for Infinity would slow down the long traces of the other labs, whose
+ * values are not the user's.
+ */
+export const toPrintedTraceStep = (step: TraceStep, { lab }: Scenario): unknown =>
+  lab === 'custom' ? withInfinityAsText(step) : step
 
 /** Shortens the before and after values of a large state field, so that they contain only the changed entries. */
 function omitUnchangedEntries(change: StateFieldChange, maxValues: number | undefined): TraceStep['changes'][number] {

@@ -1,7 +1,7 @@
 import { StepStream } from '../../engine/record/stepStream.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
-import { createTraceStepFormatter } from '../../narration/traceStep.ts'
+import { createTraceStepFormatter, toPrintedTraceStep } from '../../narration/traceStep.ts'
 import type { ProgressReporter } from './progressReporter.ts'
 
 /** The number of steps between two progress reports. */
@@ -23,7 +23,7 @@ export async function formatTraceAsJsonLines(
     lines = []
   }
   for (let next = stream.next(); next !== undefined; next = stream.next()) {
-    lines.push(JSON.stringify(describeStep(next.step, next.sent)))
+    lines.push(JSON.stringify(toPrintedTraceStep(describeStep(next.step, next.sent), scenario)))
     if (lines.length < STEPS_PER_BATCH) continue
     flushLines()
     await progress.report(next.step.index / Math.max(steps, next.step.index))

@@ -2,6 +2,7 @@ import { createCommandInstruction } from '../../engine/kernel/instruction.ts'
 import { isNodeCrashed } from '../../engine/kernel/world.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { createRecord } from '../../engine/text/collections.ts'
+import { withInfinityAsText } from '../../engine/text/withInfinityAsText.ts'
 import { customScenarioFormat } from './format.ts'
 import { createCustomCodeListing } from './listing.ts'
 import { formatCustomMessageLabel } from './messages.ts'
@@ -71,10 +72,7 @@ const customProtocol: CustomProtocol = {
 /** Sorts a state's fields by name, so that the result does not depend on the order in which the handlers added them. */
 function sortedCopyOf(state: CustomNodeState): CustomNodeState {
   const sorted = Object.fromEntries(Object.entries(state).sort(([a], [b]) => (a < b ? -1 : 1)))
-  // JSON has no Infinity, and would print null for it.
-  return JSON.parse(
-    JSON.stringify(sorted, (_, item) => (item === Infinity || item === -Infinity ? String(item) : item)),
-  )
+  return withInfinityAsText(sorted) as CustomNodeState
 }
 
 /** Even the validation of a scenario evaluates the user's module, so the protocol is usable only with the sandbox. */

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { formatTraceAsJsonLines } from '../../../../src/app/export/trace.ts'
 import { CauseAnalyzer } from '../../../../src/engine/causes/causeAnalyzer.ts'
 import { resultOfRecorder } from '../../../../src/engine/record/recordedResult.ts'
 import { Recorder } from '../../../../src/engine/record/recorder.ts'
@@ -210,4 +211,15 @@ test('a button click waits until every node has run onStart', () => {
     onStart(state) { state.log.push('start') }, commands: { click(state) { state.log.push('click') } }`
   const { nodes } = run(members, { actions: [command('click', 'B', { at_step: 0 })] })
   expect(nodes.B.log).toEqual(['start', 'click'])
+})
+
+test('a trace prints Infinity as the result does', async () => {
+  const { scenario, nodes } = run(
+    `nodes: ['A'], init: () => ({ distance: Infinity }), onMessage() {},
+    commands: { lower(state) { state.distance = -Infinity } }`,
+    { actions: [command('lower')] },
+  )
+  const [text] = await formatTraceAsJsonLines(protocol, scenario, 1, { report: async () => {} })
+  expect(JSON.stringify(nodes)).toContain('"distance":"-Infinity"')
+  expect(text).toContain('"before":"Infinity","after":"-Infinity"')
 })
