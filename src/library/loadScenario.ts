@@ -1,3 +1,4 @@
+import { describeMisplacedAction } from '../engine/run/realignActions.ts'
 import { formatErrorLines } from '../engine/scenario/createExpectedGotError.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
 import type { ScenarioLintWarning } from '../engine/scenario/warning.ts'
@@ -41,8 +42,13 @@ export async function loadScenarioFromText(
 
 /** Calls `prepareScenario` with the package's files, and reports changes to saved actions on standard error. */
 export async function prepareScenarioInLibrary(written: Scenario, now?: () => number): Promise<Scenario> {
-  const { scenario, conversions, strays } = await prepareScenario(written, { readFile: readBundledTextFile, now })
+  const { scenario, conversions, strays, firstMisplaced } = await prepareScenario(written, {
+    readFile: readBundledTextFile,
+    now,
+  })
   for (const line of conversions) console.error(line)
+  if (firstMisplaced)
+    console.error(`Could not reproduce the saved run exactly. ${describeMisplacedAction(firstMisplaced)}`)
   for (const { at_step, at_event = 'its message' } of strays) {
     console.error(
       `Could not reproduce the saved run exactly: an action was saved after the event ${at_event}, which no longer occurs. The action stays at step ${at_step}.`,

@@ -20,6 +20,8 @@ export interface PreparedScenario {
   readonly conversions: readonly string[]
   /** The user actions that were saved after an event that no longer occurs. They keep their step numbers. */
   readonly strays: readonly ScenarioAction[]
+  /** The first user action that is not at its event, if there are too many actions to move. */
+  readonly firstMisplaced?: ScenarioAction
 }
 
 /**

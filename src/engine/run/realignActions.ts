@@ -15,7 +15,7 @@ import {
 
 /**
  * Updating the step numbers of user actions takes one run of the scenario per action. If there are more actions than
- * this, that would be too slow, and no numbers are updated.
+ * this, that would be too slow, and no numbers are updated. The actions that needed it are reported instead.
  */
 const MAX_REALIGNED_ACTIONS = 200
 
@@ -29,6 +29,8 @@ export interface ScenarioWithRenumberedActions {
    * run is now shorter.
    */
   readonly strays: readonly ScenarioAction[]
+  /** Set if there are too many actions to update: the first action whose numbers no longer match its names. */
+  readonly firstMisplaced?: ScenarioAction
 }
 
 /**
@@ -49,10 +51,10 @@ export function remapUserActionsByEventName<S, M, T, C>(
     .filter((action) => action.at_event !== undefined || messageNameOfAction(action) !== undefined)
     .sort((a, b) => stepOf(a) - stepOf(b))
   const last = namedActions.at(-1)
-  if (last === undefined || namedActions.length > MAX_REALIGNED_ACTIONS || stepOf(last) > MAX_STEPS) {
-    return { scenario, strays: [] }
-  }
+  if (last === undefined || stepOf(last) > MAX_STEPS) return { scenario, strays: [] }
   const asWritten = runAndTraceEvents(protocol, scenario, stepOf(last) + 1)
+  if (namedActions.length > MAX_REALIGNED_ACTIONS)
+    return { scenario, strays: [], firstMisplaced: findFirstMisplaced(namedActions, asWritten) }
   if (namedActions.every((action) => isAligned(action, asWritten))) return { scenario, strays: [] }
   const realigned = new Map<ScenarioAction, ScenarioAction | undefined>(
     namedActions.map((action) => [action, undefined]),
@@ -104,6 +106,22 @@ function isAligned(action: ScenarioAction, run: EventTraceOfRun): boolean {
   const [at_event, message_name] = namesOf(action, run)
   return at_event === action.at_event && message_name === messageNameOfAction(action)
 }
+
+/** Names all steps at once, because `isAligned` reads the whole run for each action. */
+function findFirstMisplaced(actions: readonly ScenarioAction[], run: EventTraceOfRun): ScenarioAction | undefined {
+  const events = stableNamesOfSteps(run)
+  const messageIds = new Map(stableNamesOfMessages(run).map((name, i) => [name, run.messages[i]?.id]))
+  return actions.find((action) => {
+    if (action.at_event !== undefined && action.at_event !== events[stepOf(action) - 1]) return true
+    const name = messageNameOfAction(action)
+    return isMessageAction(action) && name !== undefined && messageIds.get(String(name)) !== action.message
+  })
+}
+
+export const TOO_MANY_ACTIONS_TEXT = `With more than ${MAX_REALIGNED_ACTIONS} actions, each action keeps its step number instead of following its event.`
+
+export const describeMisplacedAction = (action: ScenarioAction): string =>
+  `The action at step ${stepOf(action)} no longer matches its saved event, so its effect may differ. ${TOO_MANY_ACTIONS_TEXT}`
 
 function realignAction(action: ScenarioAction, run: EventTraceOfRun): { action: ScenarioAction; isStray: boolean } {
   const event = action.at_event === undefined ? stepOf(action) : stableNamesOfSteps(run).indexOf(action.at_event) + 1

@@ -1,3 +1,4 @@
+import { TOO_MANY_ACTIONS_TEXT } from '../../engine/run/realignActions.ts'
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { serializeScenarioAction } from '../../narration/story/editDescription.ts'
 import { findActionsAddedByUser } from '../../narration/story/finishedRun.ts'
@@ -16,9 +17,10 @@ const NOTICES = {
   byHand: ['Your actions on messages (such as drops) were removed', NEVER_SENT],
   allOfScript: ['The scenario’s actions on messages (such as drops) were removed', NEVER_SENT],
   someOfScript: ['Some of the scenario’s actions on messages (such as drops) were removed', NEVER_SENT],
+  misplaced: ['Some actions now happen at other events', TOO_MANY_ACTIONS_TEXT],
 } as const
 
-/** Says which actions an edit has removed. */
+/** Says which actions an edit has removed, or that it has separated actions from their events. */
 export type RemovedActionsKind = keyof typeof NOTICES
 
 export function showRemovedActionsNotice(

@@ -81,7 +81,7 @@ export type SessionChangeResult =
   | {
       readonly ok: true
       readonly next: SessionSnapshot
-      /** Set if the change has removed actions, which the user must be told. */
+      /** Set if the change has removed actions or separated them from their events, which the user must be told. */
       readonly removedActions?: RemovedActionsKind
     }
   | ValidationFailure
@@ -241,7 +241,11 @@ export function applyScenarioEdit(
   const changed = noteChangeOfRun(before, { ...change(before), ...origin }, changedAtStep)
   const checked = validateScenario(toScenarioDocument(changed), scenarioFormats)
   if (!checked.ok) return checked
-  const { scenario: placed, strays } = remapUserActionsByEventName(
+  const {
+    scenario: placed,
+    strays,
+    firstMisplaced,
+  } = remapUserActionsByEventName(
     protocol,
     withScenarioFiles(fillInSubjectsOfScenario(checked.scenario), changed.files),
     shown,
@@ -265,7 +269,7 @@ export function applyScenarioEdit(
   const ofMessages =
     removed.length > 0 && shouldNotify ? classifyRemovedActions(removed, scenario, script, tree) : undefined
   const ofUser = findRemovedActionsOfUser(opened, changed) ?? (ofMessages === 'byHand' ? ofMessages : undefined)
-  const leftOut = ofUser ?? ofMessages
+  const leftOut = ofUser ?? ofMessages ?? (firstMisplaced && 'misplaced')
   const { basedOn } = scenario
   const original = getCachedBuiltInScenario(basedOn)
   if (original === undefined) return succeed(scenario, undefined, leftOut)

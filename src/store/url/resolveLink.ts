@@ -90,7 +90,7 @@ function buildBranchTree(
     const forkStep = first.at_step as number
     const end = budget < 0 ? at_step : countSteps(tree.branch(parent).scenario, forkStep)
     const isBeyond = end < forkStep
-    hasStrays ||= isBeyond || placed.strays.length > 0
+    hasStrays ||= isBeyond || placed.strays.length > 0 || placed.firstMisplaced !== undefined
     tree = tree.addBranch({
       parent,
       action: isBeyond ? { ...first, at_step: end } : first,

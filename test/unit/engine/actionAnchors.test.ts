@@ -45,6 +45,14 @@ describe('an action that is anchored to an event', () => {
     expect(moved?.message).toBeGreaterThan(drop.message as number)
   })
 
+  test('is reported if it has left its event and there are too many actions to move', () => {
+    const heal = withEventNames({ do: 'heal', at_step: 2 }, run)
+    const heals = Array.from({ length: 201 }, () => heal)
+    expect(remapUserActionsByEventName(chord, chordScenario([lookup, ...heals])).firstMisplaced).toBeUndefined()
+    const edited = chordScenario([{ do: 'lookup', from: 44, key: 50 }, lookup, ...heals])
+    expect(remapUserActionsByEventName(chord, edited)).toEqual({ scenario: edited, strays: [], firstMisplaced: heal })
+  })
+
   test('keeps its step number, and is reported, if the event no longer occurs', () => {
     const crash = { do: 'crash', node: 58, at_step: 2, at_event: 'notify 1>2' }
     const { scenario, strays } = remapUserActionsByEventName(chord, chordScenario([lookup, crash]))

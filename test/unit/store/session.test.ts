@@ -268,3 +268,12 @@ describe('the notice about skipped actions', () => {
     expect(notices()).toEqual([])
   })
 })
+
+test('an edit says so if there are too many actions to keep at their events', async () => {
+  const heals = Array.from({ length: 201 }, () => ({ do: 'heal', at_step: 2, at_event: 'query 4>8' }))
+  await session().open(chordScenario([...scenario.actions, ...heals]), own)
+  session().edit((old) => ({ ...old, title: 'Another title' }))
+  expect(notices()).toEqual([])
+  session().edit((old) => ({ ...old, actions: [{ do: 'lookup', from: 44, key: 50 }, ...old.actions] }))
+  expect(notices()).toMatchObject([{ title: 'Some actions now happen at other events' }])
+})
