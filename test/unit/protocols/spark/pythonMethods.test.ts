@@ -26,6 +26,37 @@ describe('the methods of the Python RDD', { tags: ['slow'] }, () => {
   beforeEach(requirePython)
 
   test.for([
+    [
+      'opens a file for each record',
+      'def f(xs):\n for x in xs:\n  with open(log, "a") as o: o.write(str(x))\n  yield x',
+      '01',
+    ],
+    [
+      'keeps a file open',
+      'def f(xs):\n with open(log, "a") as o:\n  for x in xs:\n   o.write(str(x)); o.flush()\n   yield x',
+      '01',
+    ],
+    [
+      'writes only for a later record',
+      'def f(xs):\n for x in xs:\n  if x == 3: open(log, "a").write("3")\n  yield x',
+      '',
+    ],
+  ])('take has no extra side effects if a function %s', ([, definition, written]) => {
+    const { output, config } = run(
+      `import os, tempfile\nlog = tempfile.mkstemp()[1]\n${definition}\nprint(sc.range(10).mapPartitions(f).take(2))\nprint(open(log).read())\nos.remove(log)`,
+    )
+    expect(output).toBe(`[0, 1]\n${written}\n`)
+    expect(simulate(protocol, sparkScenario(config))).toMatchObject({ status: 'done', output, violations: [] })
+  })
+
+  test('take changes a module’s variable only for the records that Spark computes', () => {
+    const { output } = run(
+      'import helper\ndef f(x): helper.n = getattr(helper, "n", 0) + 1\nsc.range(10).map(f).take(2)\nprint(sc.range(1).map(lambda _: helper.n).collect())',
+    )
+    expect(output).toBe('[2]\n')
+  })
+
+  test.for([
     ['RDD', 'sc.range(1)'],
     ['SparkContext', 'sc'],
     ['SparkFiles', 'pyspark.SparkFiles()'],

@@ -5,12 +5,15 @@ from __future__ import annotations
 import contextlib
 import io
 import itertools
+import sys
 import traceback
 from dataclasses import dataclass, field
 from typing import Any, Callable, Iterable, Iterator, NamedTuple, Protocol, Union
 
 from .application import Application
 from .closures import Payload, StoredRecords, pack_records
+from .executor_process import is_program_module
+from .side_effects import SideEffectRefused
 from .task_memory import TaskMemory
 
 # Gets the index of a partition and one iterator for each input, and returns the partition's records.
@@ -72,6 +75,8 @@ class Task:
         self.sums: dict[Any, Any] = {}
         self._recorder = Application.current.recorder
         self._streams: list[Iterator[Any]] = []
+        self._has_side_effects = False
+        self._has_ended = False
 
     def open(self, plan: Plan, partition: int) -> Iterator[Any]:
         rdd = plan.rdd
@@ -82,7 +87,7 @@ class Task:
                 records = self._compute(rdd, function, partition, [self._read(item, partition) for item in plan.inputs])
             else:
                 records = self.memory.receive_records(StoredRecords(rdd._checkpoint[partition]))
-            stream = self._recorder.observe_partition(rdd._id, partition, records)
+            stream = self._recorder.observe_partition(rdd._id, partition, records, self._is_stopped)
             self._streams.append(stream)
             if not rdd.is_cached:
                 # The wrapper keeps the stream open, even if its reader is closed early.
@@ -115,13 +120,24 @@ class Task:
                 error.spark_operation, error.spark_line = rdd._operation, rdd._line
             raise
 
+    def note_side_effect(self) -> None:
+        self._has_side_effects = True
+        if self._has_ended:
+            raise SideEffectRefused
+
+    def _is_stopped(self) -> bool:
+        return self._has_ended and self._has_side_effects
+
     def end(self) -> None:
         for name, line in self.memory.changed_variables():
             text = f'A task changes the variable {name}, but only its own copy. The driver does not see the change.'
             self._recorder.warn('changedVariable', text, line)
         # The figure shows whole partitions. Spark would not compute the remaining records, so the program must not
         # see their output, their errors or their additions to accumulators.
+        # Changes to a file or to the variables of the user's modules cannot be hidden, so such a task stops here.
         self.sums = {}
+        self._has_ended = True
+        self._has_side_effects |= any(map(is_program_module, list(sys.modules.values())))
         with contextlib.redirect_stdout(io.StringIO()), contextlib.redirect_stderr(io.StringIO()):
             for stream in reversed(self._streams):
                 with contextlib.suppress(Exception):

@@ -10,7 +10,7 @@ import math
 import re
 import sys
 from types import FrameType
-from typing import Any, Iterator
+from typing import Any, Callable, Iterator
 
 from .resultiterable import ResultIterable
 
@@ -112,14 +112,18 @@ class Recorder:
         call = {'line': self.current_line(), 'rddCount': len(self._rdds), 'actionCount': len(self._actions)}
         self._rdds[rdd].setdefault('unpersistCalls', []).append(call)
 
-    def observe_partition(self, rdd: int, partition: int, records: Iterator[Any]) -> Iterator[Any]:
+    def observe_partition(
+        self, rdd: int, partition: int, records: Iterator[Any], is_stopped: Callable[[], bool]
+    ) -> Iterator[Any]:
         """Encodes each record as it passes, because a later function may change it."""
         seen: list[Any] = []
         try:
-            for record in records:
+            for record in () if is_stopped() else records:
                 if self._check('records', len(seen) + 1):
                     seen.append(to_json_value(record, self._limits['depth']))
                 yield record
+                if is_stopped():
+                    break
         except Exception:
             self._add_partition(f'{rdd}_{partition}', seen)
             raise
