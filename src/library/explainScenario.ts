@@ -1,3 +1,4 @@
+import { unknownCheckPathWarnings } from '../engine/record/misspelledPaths.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import type { Scenario } from '../engine/scenario/scenario.ts'
@@ -20,6 +21,9 @@ export async function explainScenario(scenario: Scenario): Promise<ExplanationOf
     throw new InputError([{ path: '', text }])
   }
   warnOfSkippedActions(recorder.skippedActions())
+  // The key steps of a changed run may name things that only the original run has.
+  if (scenario.changed_at_step === undefined)
+    for (const warning of unknownCheckPathWarnings(protocol, scenario, recorder.recording)) console.error(warning)
   return explainRecordedRun(protocol, scenario, recorder.recording, builtIn)
 }
 

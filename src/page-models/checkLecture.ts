@@ -2,6 +2,7 @@ import { PendingEventLimitError } from '../engine/kernel/runLimit.ts'
 import type { LectureDocument, LectureStop } from '../engine/lecture/lecture.ts'
 import type { LectureKeyStep, LectureTask } from '../engine/lecture/lectureKeyStep.ts'
 import { findStepNumbersOfKeySteps } from '../engine/record/keySteps.ts'
+import { findUnknownCheckPaths } from '../engine/record/misspelledPaths.ts'
 import { Recorder } from '../engine/record/recorder.ts'
 import { recordingStepLimit } from '../engine/record/recordingStepLimit.ts'
 import { findFailedResultChecks, type RunResultSnapshot, resultSnapshotOfFrame } from '../engine/run/resultSnapshot.ts'
@@ -86,11 +87,14 @@ function checkRun(scenario: Scenario, keySteps: readonly LectureKeyStep[]): (str
   recorder.advance(maxSteps)
   const { recording } = recorder
   const steps = findStepNumbersOfKeySteps(recording, keySteps, true)
+  const unknownPaths = findUnknownCheckPaths(protocol, scenario, recording, keySteps)
   const searched = recording.complete ? 'the run' : `the first ${maxSteps} steps of the run`
   return keySteps.map((keyStep, i) => {
     const step = steps[i]
     if (step === undefined) return `${JSON.stringify(keyStep.at)} does not occur in ${searched}`
-    const failure = describeFailedChecks(keyStep, resultSnapshotOfFrame(protocol, recording.frame(step)))
+    const failure =
+      describeFailedChecks(keyStep, resultSnapshotOfFrame(protocol, recording.frame(step))) ??
+      unknownPaths[i]?.find(({ isMisspelled }) => isMisspelled)?.text
     const task = findTaskToCheck(keyStep)
     return failure ?? (task && checkTaskInRun(task, scenario, step))
   })

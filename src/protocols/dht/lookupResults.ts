@@ -44,7 +44,8 @@ export function toCheckedDhtLookup({ description, result, judgement }: UserOpera
     owner,
     path: isFound ? pathIncludingOwner(owner, answer.path) : [question.from],
     hops: isFound ? countLookupHops(owner, answer) : null,
-    ...(timeouts > 0 && { timeouts }),
+    // The key stays, so that a check can tell the field from a misspelled name.
+    timeouts: timeouts > 0 ? timeouts : undefined,
     value: answer?.value ?? null,
     ok: (judgement as DhtLookupVerdict | undefined)?.ok ?? false,
   }

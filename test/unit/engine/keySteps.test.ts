@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import { findStepNumbersOfKeySteps, unreachedKeyStepWarnings } from '../../../src/engine/record/keySteps.ts'
+import { unknownCheckPathWarnings } from '../../../src/engine/record/misspelledPaths.ts'
 import { defineMilestones } from '../../../src/narration/defineMilestones.ts'
-import { chordScenario, publicScenario, recordedChord } from '../../support/scenarios.ts'
+import { getLoadedProtocol } from '../../../src/narration/registry.ts'
+import { checkLectureClaims } from '../../../src/page-models/checkLecture.ts'
+import { chordScenario, publicScenario, recorded, recordedChord } from '../../support/scenarios.ts'
 
 const keySteps = (...positions: string[]) => positions.map((at) => ({ at, claim: '', check: [] }))
 
@@ -44,4 +47,26 @@ describe('a key step', () => {
       ]
     `)
   })
+})
+
+describe('a check that expects null', () => {
+  const warn = (scenario) => {
+    const protocol = getLoadedProtocol(scenario.lab)
+    return unknownCheckPathWarnings(protocol, scenario, recorded(protocol, scenario))
+  }
+
+  test('is reported if its path is misspelled, and fails the check of a lecture', async () => {
+    const beats = [{ at: 'start', claim: '', check: [{ path: 'nodes.50.predecesor', equals: null }] }]
+    const scenario = { ...publicScenario('chord-join-50'), beats }
+    const reason =
+      'nodes.50.predecesor is always null, because this run has nothing named "predecesor". Did you mean predecessor?'
+    expect(warn(scenario)).toEqual([`beats[0].check: ${reason}`])
+    const lecture = { sections: [{ stops: [{ kind: 'run', title: '', scenario, beats }] }] }
+    expect(await checkLectureClaims(lecture, async () => scenario)).toMatchObject([{ reason }])
+  })
+
+  test.each(['chord-join-50', 'quorum-put-k14', 'tiers-lost-shard', 'overlays-kademlia-failure'])(
+    'is accepted for the missing values in %s',
+    (name) => expect(warn(publicScenario(name))).toEqual([]),
+  )
 })
