@@ -2,15 +2,19 @@ import { readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
-import { strFromU8, unzipSync } from 'fflate'
+import { strFromU8, unzipSync, zipSync } from 'fflate'
 import { PDFDocument } from 'pdf-lib'
 import { decompressFromUrl } from '../../src/store/url/urlCompression.ts'
+import { createLectureWithEveryMark, createMarkedPdf, MARK, PDF_NAME } from '../property/privateLectures.ts'
+import { decodeFile, findMark } from '../support/markedFiles.ts'
 import { CHORD_SLIDES, createDeck } from '../support/slideDecks.ts'
+import { exporting } from './locators/exporting.ts'
 import { editor } from './locators/lectureEditor.ts'
 import { ownSlides } from './locators/ownSlides.ts'
 import { lecture } from './locators/presenting.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPassword } from './support/assignmentTeacher.ts'
+import { downloadExport } from './support/downloadExport.ts'
 import { AT_ROOT_OF_ORIGIN, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 
 test.use(AT_ROOT_OF_ORIGIN)
@@ -56,6 +60,14 @@ test('a PDF becomes a lecture with a run, which stays beside its page in a new v
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), ownSlides.replace(page).click()])
   const buffer = await createDeck(CHORD_SLIDES.toSpliced(1, 0, ['Napster', 'A central index']))
   await chooser.setFiles({ name: 'new.pdf', mimeType: '', buffer })
+  // The footer of every later page has a new number.
+  const dialog = ownSlides.confirmDialog(page)
+  await expect(dialog.locator('canvas')).toHaveCount(5)
+  await expectNoViolations(page, 'the changed pages')
+  await ownSlides.tickShownPages(dialog).click()
+  await ownSlides.confirmPage(dialog, 2).check()
+  await ownSlides.showTicked(dialog).click()
+  await expect(ownSlides.skippedRows(page)).toHaveText([SOLUTIONS])
   await expect(editor.outline(page)).toHaveText([TITLE, TITLE, 'Napster', FINGERS, SOLUTIONS, JOINING, run, HOURS])
   await expect(editor.notes(page)).toHaveValue('Ask first')
 
@@ -80,6 +92,7 @@ test('the zip file keeps the whole PDF, and a link only the shown pages', async 
   await editor.shareLink(page).click()
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#/lecture/~')
   const link = await page.evaluate(() => navigator.clipboard.readText())
+  await expect(ownSlides.leftOut(page)).toContainText('1 skipped page (3)')
   const { value } = decompressFromUrl(link.split('~')[1], 1e6)
   expect(JSON.stringify(value)).not.toContain(SOLUTIONS)
   expect(await countPages(value.pdfs)).toBe(4)
@@ -98,6 +111,47 @@ test('the zip file keeps the whole PDF, and a link only the shown pages', async 
   await editor.row(page, SOLUTIONS).click()
   await expect(ownSlides.page(page, 3)).toBeVisible()
 })
+
+test('a dropped version of the same slides brings back no skipped page', async ({ page }) => {
+  await open(page, '#/teach')
+  await importWithoutSolutions(page)
+  await drop(page, 'week 5.pdf', await createDeck(CHORD_SLIDES.with(1, [FINGERS, 'The answer is node 42'])))
+  await ownSlides.replaceDropped(page.getByRole('dialog')).click()
+  await expect(ownSlides.confirmDialog(page).locator('canvas')).toHaveCount(1)
+  await page.keyboard.press('Escape')
+  await expect(ownSlides.skippedRows(page)).toHaveText([FINGERS, SOLUTIONS])
+
+  await drop(page, 'week 5.pdf', await createDeck(CHORD_SLIDES))
+  await ownSlides.addDropped(page).click()
+  await ownSlides.confirmPage(page, 1).check()
+  await ownSlides.showTicked(page).click()
+  await expect(editor.outline(page)).toHaveCount(11)
+  await expect(ownSlides.skippedRows(page)).toHaveCount(6)
+})
+
+test('a deck that is too large for a link is offered as a file', async ({ page }) => {
+  await open(page, '#/teach')
+  await drop(page, 'long.pdf', await createDeck(Array.from({ length: 8 }, () => CHORD_SLIDES).flat()))
+  await editor.shareLink(page).click()
+  await expect(ownSlides.tooLargeForLink(page).first()).toBeVisible()
+  await expect(ownSlides.downloadInstead(page)).toBeVisible()
+})
+
+for (const isAssignment of [false, true])
+  test(`no export of ${isAssignment ? 'an assignment' : 'a lecture'} has a private mark`, async ({ page }) => {
+    const json = Buffer.from(JSON.stringify(createLectureWithEveryMark(isAssignment)))
+    const zip = zipSync({ 'lecture.json': json, [PDF_NAME]: await createMarkedPdf() })
+    await open(page, '#/teach')
+    await drop(page, 'marked.zip', Buffer.from(zip))
+    await (isAssignment ? ownSlides.exportAssignment : exporting.openButton)(page).click()
+    await expect(ownSlides.leftOut(page)).toContainText(MARK)
+    const { slides, pdfSlides, pdfHandout, htmlFile, appFile, lectureFile } = exporting
+    for (const format of [slides, pdfSlides, pdfHandout, htmlFile, ...(isAssignment ? [] : [appFile])]) {
+      const { name, content } = await downloadExport(page, format)
+      expect(findMark(await decodeFile(content)), name).toBeUndefined()
+    }
+    expect(findMark(await decodeFile((await downloadExport(page, lectureFile)).content))).toBeDefined()
+  })
 
 test('a file that cannot be imported gets its reason', async ({ page }) => {
   const deck = await createDeck(CHORD_SLIDES)

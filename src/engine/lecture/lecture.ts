@@ -83,7 +83,7 @@ export interface StopFields<KeyStep = LectureKeyStep> {
   readonly slides?: string
   /** The labels of the course's figures that the stop shows, such as "C3". docs/lectures.md lists them. */
   readonly figures?: readonly string[]
-  /** If true, presenting and exporting skip this stop. */
+  /** If true, presenting skips this stop, and students get it only in a prepared lecture. */
   readonly optional?: boolean
   /** If true, the short version of the lecture leaves out this stop. */
   readonly extended?: boolean

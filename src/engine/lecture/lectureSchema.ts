@@ -33,7 +33,7 @@ const stop = strictObjectSchema({
     'Labels for the figures of your course that the stop shows, such as "C3".',
     limitedListSchema(textSchema(20), 20, 'figures'),
   ),
-  optional: optionalField('If true, presenting and exporting skip this stop.', v.boolean()),
+  optional: optionalField('If true, presenting skips this stop, and students do not get it.', v.boolean()),
   extended: optionalField(
     'If true, the overview offers a short version of the lecture without this stop.',
     v.boolean(),

@@ -1,7 +1,12 @@
 /** @module-tag slow */
 import { spawnSync } from 'node:child_process'
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { strToU8, zipSync } from 'fflate'
 import { describe, expect, inject, test } from 'vitest'
 import { LECTURE_AND_CHAPTER_IDS } from '../../support/lectures.ts'
+import { createDeck } from '../../support/slideDecks.ts'
 
 function lecture(file, stops) {
   const input = JSON.stringify({ schema: 'clusterscope-lecture/1', title: 'T', sections: [{ title: 'S', stops }] })
@@ -80,5 +85,25 @@ describe('lecture', { tags: ['slow'] }, () => {
     const { status, result, stderr } = lecture('-', [{ title: 5, scenario: 'chord-join-50' }])
     expect({ status, result }).toEqual({ status: 2, result: '' })
     expect(stderr).toContain('sections[0].stops[0].title')
+  })
+})
+
+describe('lecture with a zip file', () => {
+  const deckOf = (length) => createDeck(Array(length).fill(['Page']))
+
+  test.each([
+    ['a page that exists', 2, () => deckOf(2), 0, /^$/],
+    ['a page that is missing', 9, () => deckOf(2), 2, /stops\[0\]\.pdf\.page.*has 2 pages, so it has no page 9/],
+    ['too many pages', 1, () => deckOf(501), 2, /501 pages, but the limit is 500/],
+    ['too many bytes', 1, () => new Uint8Array(100_000_001), 2, /at most 100 MB/],
+    ['a damaged PDF', 1, () => strToU8('%PDF-1.7'), 2, /damaged/],
+  ])('and %s', async (_, page, createPdf, expectedStatus, message) => {
+    const stops = [{ title: 'Page', pdf: { file: 'a.pdf', page } }]
+    const json = JSON.stringify({ schema: 'clusterscope-lecture/1', title: 'T', sections: [{ title: 'S', stops }] })
+    using folder = mkdtempDisposableSync(join(tmpdir(), 'lecture-'))
+    const file = join(folder.path, 'lecture.zip')
+    writeFileSync(file, zipSync({ 'lecture.json': strToU8(json), 'a.pdf': await createPdf() }, { level: 0 }))
+    const { status, stderr } = lecture(file)
+    expect({ status, stderr }).toEqual({ status: expectedStatus, stderr: expect.stringMatching(message) })
   })
 })
