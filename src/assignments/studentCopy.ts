@@ -15,7 +15,7 @@ export async function createStudentCopy(assignment: LectureDocument, options: St
   const sections = await Promise.all(
     assignment.sections.map(async (section) => ({
       ...section,
-      stops: await Promise.all(section.stops.map((stop) => (stop.optional ? stop : completeStop(stop, options)))),
+      stops: await Promise.all(section.stops.map((stop) => completeStop(stop, options))),
     })),
   )
   const { changed_at, hints = false } = assignment.assignment ?? {}
@@ -25,6 +25,8 @@ export async function createStudentCopy(assignment: LectureDocument, options: St
 
 /** Adds the fields that the students' page needs, and cannot derive without the answers. */
 async function completeStop(stop: LectureStop, { loadScenario }: StudentCopyOptions): Promise<LectureStop> {
+  // An unticked stop is left out, so its scenario need not load.
+  if (stop.optional) return stop
   if (stop.kind === 'pdf') throw new Error('An assignment cannot show pages of a PDF.')
   if (stop.kind !== 'run') return { ...stop, beats: stop.beats.map((keyStep) => completeKeyStep(keyStep, undefined)) }
   const scenario = await loadScenario(stop.scenario)

@@ -4,7 +4,8 @@ import { afterAll, expect, test } from 'vitest'
 import { packStudentLecture } from '../../src/app/lecture/lectureFiles.ts'
 import { createLectureIdWithPdfs, findShareableLectureId } from '../../src/app/lecture/routing/shareableLectureId.ts'
 import { createStudentCopy } from '../../src/assignments/studentCopy.ts'
-import { serializeLecture } from '../../src/engine/lecture/lecture.ts'
+import { lectureToJsonValue, serializeLecture } from '../../src/engine/lecture/lecture.ts'
+import { selectStudentParts } from '../../src/engine/lecture/studentLecture.ts'
 import { loadStopScenario } from '../../src/library/loadLecture.ts'
 import { decompressFromUrl } from '../../src/store/url/urlCompression.ts'
 import { readLectureText } from '../support/lectures.ts'
@@ -18,12 +19,14 @@ const pdf = await createMarkedPdf()
 const pages = await drawPages(pdf)
 const options = { drawPage: async ({ page }) => pages[page - 1] }
 
-/** Returns the JSON values of the link, the app file and the students' copy. The browser tests check the exports. */
+/** Returns the JSON values of the plain stored copy, the link, the app file and the students' copy. The browser tests check the exports. */
 async function listOutputs(lecture) {
+  const stored = lectureToJsonValue(selectStudentParts(lecture))
   const { lecture: inAppFile, pdfs } = await packStudentLecture(lecture, options)
-  if (lecture.assignment) return [inAppFile, await createStudentCopy(lecture, { loadScenario: loadStopScenario })]
+  if (lecture.assignment)
+    return [stored, inAppFile, await createStudentCopy(lecture, { loadScenario: loadStopScenario })]
   const id = findShareableLectureId(lecture) ?? (await createLectureIdWithPdfs(lecture, options))
-  return [{ ...inAppFile, pdfs }, ...(id ? [decompressFromUrl(id.split('~')[1], 1e7).value] : [])]
+  return [stored, { ...inAppFile, pdfs }, ...(id ? [decompressFromUrl(id.split('~')[1], 1e7).value] : [])]
 }
 
 test('no output for students has a private mark', async () => {
@@ -35,10 +38,11 @@ test('no output for students has a private mark', async () => {
       for (const output of outputs) {
         const decoded = await decodeFile(Buffer.from(JSON.stringify(output)))
         expect(findMark(decoded)).toBeUndefined()
-        expect(decoded).toContain(PUBLIC_TEXT)
       }
+      expect(JSON.stringify(outputs.at(-1))).toContain(PUBLIC_TEXT)
       const { pdfs: _, ...opened } = outputs.at(-1)
-      await readLectureText(JSON.stringify(opened))
+      for (const json of [opened, ...(lecture.assignment ? [] : [outputs[0]])])
+        await readLectureText(JSON.stringify(json))
     }),
     { numRuns: 30, examples: [[createLectureWithEveryMark(false)], [createLectureWithEveryMark(true)]] },
   )

@@ -59,11 +59,13 @@ export async function buildStudentLecture(
     replacements.set(original, { file, numbers })
   }
   signal?.throwIfAborted()
+  const titles = new Map(whole.sections.flatMap(({ stops }) => stops.map(({ id, title }) => [id, title] as const)))
   const lecture = mapPdfStops(shown, (stop) => {
     const { file = '', numbers = [] } = replacements.get(stop.pdf.file) ?? {}
     const page = numbers.indexOf(stop.pdf.page) + 1
     const built = pages.get(file)?.[page - 1]
-    return { ...stop, pdf: { file, page }, title: built?.hasHiddenTitle ? built.title || `Page ${page}` : stop.title }
+    const title = (!built?.hasHiddenTitle && titles.get(stop.id)) || built?.title || `Page ${page}`
+    return { ...stop, pdf: { file, page }, title }
   })
   return { lecture, pdfs, pages }
 }

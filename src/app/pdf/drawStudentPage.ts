@@ -1,6 +1,7 @@
 import { OPS } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import type { PdfPageReference } from '../../engine/lecture/lecture.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
+import { sumOverItems } from '../../protocols/collections.ts'
 import { EXPORT_AUTHOR_NAME } from '../export/exportedScreen.ts'
 import { isPainting, type PdfOperation } from './commentFilter.ts'
 import { listGlyphRuns, type PageGlyph } from './pageGlyphs.ts'
@@ -32,9 +33,23 @@ function hasText(glyphs: readonly PageGlyph[], text: string): boolean {
   return [letters, letters.toReversed()].some((order) => order.join('').includes(toLetters(text).join('')))
 }
 
+/** A teacher often exports several formats in a row. The oldest page comes first. */
+const drawnPages = new Map<string, StudentPage>()
+const MAX_KEPT_bytes = 100_000_000
+
 /** Draws a page for students. Rejects with a message for the user. */
-export const drawStudentPage = async (pdf: PdfPageReference): Promise<StudentPage> =>
-  drawLoadedPage(await loadPdfPage(pdf))
+export async function drawStudentPage(pdf: PdfPageReference): Promise<StudentPage> {
+  const key = `${pdf.file}/${pdf.page}`
+  const page = drawnPages.get(key) ?? (await drawLoadedPage(await loadPdfPage(pdf)))
+  drawnPages.set(key, page)
+  let keptBytes = sumOverItems([...drawnPages.values()], ({ picture }) => picture.bytes.length)
+  for (const [oldKey, { picture }] of drawnPages) {
+    if (keptBytes <= MAX_KEPT_bytes) break
+    drawnPages.delete(oldKey)
+    keptBytes -= picture.bytes.length
+  }
+  return page
+}
 
 export async function drawLoadedPage(loaded: LoadedPdfPage): Promise<StudentPage> {
   const { width, height } = loaded.page.getViewport({ scale: 1 })
@@ -46,9 +61,10 @@ export async function drawLoadedPage(loaded: LoadedPdfPage): Promise<StudentPage
     const runs = listGlyphRuns(operations, transform, (name) => loaded.page.commonObjs.get(name) ?? {})
     const drawWithout = async (omitted: ReadonlySet<number>) =>
       takePixels((await renderPage(loaded, box, (index) => omitted.has(index))).canvas)
+    const isChecked = await isUntouchedStudentPage(loaded, operations)
     const [picture, glyphs, { title }] = await Promise.all([
       compressPage(canvas, pixels),
-      (await isUntouchedStudentPage(loaded, operations))
+      isChecked
         ? runs.flatMap((run) => run.glyphs).filter((glyph) => isInPicture(glyph, pixels))
         : findVisibleGlyphs(runs, pixels, drawWithout),
       readTextOfPage(loaded.page),

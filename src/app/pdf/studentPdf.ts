@@ -98,7 +98,7 @@ function writeText(page: PDFPage, glyphs: readonly PageGlyph[]): void {
   page.pushOperators(endText())
 }
 
-/** A Type 3 font needs no font file, so it can stand for the text of any script. Its glyphs draw nothing. */
+/** A Type 3 font needs no font file, so it can represent the text of any script. Its glyphs draw nothing. */
 function addFont({ context }: PDFDocument, entries: readonly FontEntry[]): PDFRef {
   const names = entries.map((_, code) => `g${code}`)
   const blank = context.register(context.stream('0 0 d0'))

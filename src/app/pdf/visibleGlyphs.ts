@@ -1,7 +1,7 @@
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { GlyphRun, PageGlyph } from './pageGlyphs.ts'
 
-// A glyph is visible if the picture changes where it stands when the page is drawn without it. This one test finds text
+// A glyph is visible if the picture changes at its position when the page is drawn without it. This one test finds text
 // that is covered, cropped, clipped, transparent, in a hidden layer or in the color of its background.
 
 /** A range of heights above the baseline, in font sizes. */

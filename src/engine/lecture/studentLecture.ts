@@ -26,7 +26,7 @@ type FieldCopier = <Source extends object>(source: Source, table: Readonly<Recor
 
 /**
  * Copies the parts of a lecture or an assignment that students may have. Every link, app file and export starts from
- * this copy. Its pages still refer to the teacher's PDFs, which `buildStudentLecture` replaces.
+ * this copy. Its pages still refer to the teacher's PDFs, and have no titles, until `buildStudentLecture` has drawn them.
  */
 export function selectStudentParts(
   lecture: LectureDocument,
@@ -41,6 +41,8 @@ export function selectStudentParts(
   const copyStop = (stop: LectureStop): LectureStop =>
     ({
       ...copy(stop, STOP_FIELDS),
+      // The title may come from covered text. Only the picture of the page can tell.
+      ...(stop.pdf && { title: '' }),
       ...(typeof stop.scenario === 'object' && { scenario: copyScenario(stop.scenario, copy) }),
       beats: stop.beats
         .filter(({ kind }) => includesAnswers || kind !== 'answer')

@@ -88,9 +88,9 @@ export function leavesOutPages(draft: LectureDraft, file: string, pageCount: num
 export function matchDecks(old: Deck, next: Deck): Map<number, number> {
   const groupByPicture = ({ pages }: Deck) => Map.groupBy(pages.keys(), (i) => pages[i]?.pictureHash)
   const newIndexes = groupByPicture(next)
-  const samePictures = [...groupByPicture(old)].flatMap(([hash, [i = 0, ...others]]) => {
+  const samePictures = [...groupByPicture(old)].flatMap(([hash, [i, ...others]]) => {
     const [j, ...newOthers] = (hash !== undefined && newIndexes.get(hash)) || []
-    return j === undefined || others.length + newOthers.length > 0 ? [] : [[i, j] as const]
+    return i === undefined || j === undefined || others.length + newOthers.length > 0 ? [] : [[i, j] as const]
   })
   const listTexts = ({ pages }: Deck) => pages.map(({ lines }) => lines)
   return matchPages(listTexts(old), listTexts(next), samePictures)
