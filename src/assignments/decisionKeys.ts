@@ -1,9 +1,11 @@
 import { sha256 } from '@noble/hashes/sha2.js'
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js'
 import type { HandIn } from '../engine/lecture/handIn.ts'
-import type { QuestionEntry } from '../engine/lecture/questionEntry.ts'
+import type { EntryKind } from '../engine/lecture/questionEntry.ts'
 import { toCanonicalJson } from '../engine/text/canonical.ts'
+import { toComparableText } from '../problems/shortText.ts'
 import { getOwnPropertyValue } from '../protocols/collections.ts'
+import type { FindAnswerDecision } from './answerGroups.ts'
 import { type AssignmentItem, hasPersonalNumbers, normalizeStudentId } from './items.ts'
 import type { ReceivedHandIn } from './receiveFiles.ts'
 import { getSubmitterKey } from './submitter.ts'
@@ -29,23 +31,44 @@ export function getHandInKey({ handIn, submitter, fingerprint }: ReceivedHandIn)
   return hashOnce(handIn, `file ${submitterKey}`, () => `${submitterKey} ${fingerprint}`)
 }
 
-/** Removes the differences that do not matter for this kind of typed answer. A choice has no kind. */
-function normalizeAnswerText(answer: string, kind: QuestionEntry['kind'] | undefined): string {
-  const text = answer.normalize().trim().replace(/\s+/g, ' ')
+const normalizeSpaces = (answer: string): string => answer.normalize().trim().replace(/\s+/g, ' ')
+
+/** Removes the differences that do not matter for this kind of typed answer. */
+function normalizeAnswerText(answer: string, kind: EntryKind | undefined): string | string[] {
+  const text = normalizeSpaces(answer)
+  // The array keeps these keys apart from those of version 1.1. A list keeps "1,536", because "1, 536" is another answer.
+  if (kind === 'list' || kind === 'set') return [text.replace(/(?!(?<=\d),\d{3}(?!\d)) ?, ?/g, ', ')]
+  return kind === 'text' ? [toComparableText(answer)] : text
+}
+
+/** The rule of version 1.1, which tells more spellings of a short text apart, and fewer spellings of a list. */
+function normalizeAnswerTextOfVersion1(answer: string, kind: EntryKind | undefined): string {
+  const text = normalizeSpaces(answer)
   if (kind === 'list' || kind === 'set') return text.replace(/ ?, ?/g, ', ')
   return kind === 'text' ? text.toLowerCase() : text
 }
 
-/** Equal for equal answers to an item. Undefined if the hand-in has no answer. */
-export function getAnswerKey(item: AssignmentItem, handIn: HandIn): string | undefined {
+/**
+ * Equal for equal answers to an item. Undefined if the hand-in has no answer. An answer that was decided in version 1.1
+ * keeps the key of that decision, so the decision marks the same students as before.
+ */
+export function getAnswerKey(
+  item: AssignmentItem,
+  handIn: HandIn,
+  findDecision: FindAnswerDecision,
+): string | undefined {
   const answer = getOwnPropertyValue(handIn.answers, item.id) ?? undefined
   if (answer === undefined) return undefined
   // With personal numbers, a copied answer is right for one student and wrong for the other.
   const student = hasPersonalNumbers(item) ? normalizeStudentId(handIn.student) : ''
   const kind = item.kind === 'question' ? item.keyStep.entry?.kind : undefined
-  return hashOnce(handIn, `item ${item.id} ${kind} ${student}`, () =>
-    toCanonicalJson([student, typeof answer === 'string' ? normalizeAnswerText(answer, kind) : answer]),
-  )
+  const hashAnswer = (rule: string, normalize: typeof normalizeAnswerText) =>
+    hashOnce(handIn, `${rule} ${item.id} ${kind} ${student}`, () =>
+      toCanonicalJson([student, typeof answer === 'string' ? normalize(answer, kind) : answer]),
+    )
+  const earlierKey = hashAnswer('earlier', normalizeAnswerTextOfVersion1)
+  // The two rules differ only for a typed answer to a question.
+  return kind === undefined || findDecision(item.id, earlierKey) ? earlierKey : hashAnswer('item', normalizeAnswerText)
 }
 
 /** The key of a student whom no course platform names. */

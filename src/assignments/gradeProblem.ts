@@ -17,6 +17,9 @@ import { DAMAGED_ANSWER_TEXT } from './taskSetup.ts'
 export const loadProblemGenerator = ({ stop, keyStep }: AssignmentItem) =>
   loadProblemOfScreen(stop.practice ?? '', findOwnProblem(keyStep))
 
+/** Is shown in place of an answer that belongs to other given values. */
+export const DIFFERENT_NUMBERS_TEXT = 'Different numbers'
+
 const isText = (entry: unknown): entry is string => typeof entry === 'string'
 
 /**
@@ -33,7 +36,7 @@ export function gradeProblemAnswer(problem: PracticeProblem, answer: unknown, is
     const reason = isPersonal
       ? 'This answer belongs to a problem with different numbers, perhaps that of another student ID.'
       : 'This answer belongs to a problem with different numbers. The problem may have been edited since.'
-    return { share: 0, answer: 'Different numbers', reason, mistake: reason, undecided: true }
+    return { share: 0, answer: DIFFERENT_NUMBERS_TEXT, reason, mistake: reason, undecided: true }
   }
   if (seed === problem.seed && !entries.slice(parts.length).every(isEmptyEntry)) return damaged
   const values = parseStudentAnswers(problem, aligned)

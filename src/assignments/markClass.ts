@@ -59,7 +59,7 @@ export function markClass(
 
   function mark(one: IdentifiedHandIn, student = one.owner): MarkedStudent {
     const { handIn, submitter, key } = one
-    const answerKeys = items.map((item) => getAnswerKey(item, handIn))
+    const answerKeys = items.map((item) => getAnswerKey(item, handIn, findDecision))
     const automatic = grades.get(one.fingerprint) as readonly ItemGrade[]
     const marked = automatic.map((grade, i) => applyAnswerDecision(grade, findDecision(grade.id, answerKeys[i])))
     const listed = index.get(student)

@@ -1,3 +1,4 @@
+import { DIFFERENT_NUMBERS_TEXT } from '../../../assignments/gradeProblem.ts'
 import type { ItemGrade } from '../../../assignments/grades.ts'
 import { type AssignmentItem, getSeedOfProblem, hasPersonalNumbers } from '../../../assignments/items.ts'
 import type { MarkedStudent } from '../../../assignments/markStudent.ts'
@@ -63,8 +64,10 @@ export function summarizeClass(items: readonly AssignmentItem[], students: reado
 }
 
 /** Whether a student answered a problem before it got the numbers that now apply to everyone. */
-function hadOtherNumbers(item: AssignmentItem, { handIn }: MarkedStudent): boolean {
+function hadOtherNumbers(item: AssignmentItem, { handIn, items }: MarkedStudent): boolean {
   if (item.kind !== 'problem' || hasPersonalNumbers(item)) return false
+  // The seed of an own problem also changes with the asked parts.
+  if (item.keyStep.own_problem) return findById(items, item.id)?.answer === DIFFERENT_NUMBERS_TEXT
   const { seed } = fieldsOf(getOwnPropertyValue(handIn.answers, item.id))
   return seed !== undefined && seed !== getSeedOfProblem(handIn.assignment, item, handIn.student)
 }

@@ -10,6 +10,7 @@ import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import type { TaskGoalVerdict } from '../../../engine/lecture/task.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { fillInSubjectsOfStop } from '../../../loading/fillInSubjects.ts'
+import { alignEntries } from '../../../problems/entries.ts'
 import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswers } from '../../../problems/marking.ts'
 import type { PracticeProblem } from '../../../problems/problem.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
@@ -43,7 +44,10 @@ async function findPathOfAttempt(
 }
 
 /** Opens the problem's run at the first wrong part. Without entries, that is the first part. */
-async function findPathOfProblemRun(problem: PracticeProblem, entries: readonly string[]): Promise<string | undefined> {
+async function findPathOfProblemRun(
+  problem: PracticeProblem,
+  entries: readonly (string | undefined)[] = [],
+): Promise<string | undefined> {
   const values = parseStudentAnswers(problem, entries)
   const marks = gradeProblemAnswers(problem, values).parts
   const shown = problem.parts.flatMap((part, i) => (part.at === undefined ? [] : { part, i }))
@@ -80,8 +84,11 @@ export async function findReplayPath(
     case 'problem': {
       const problem = await generateProblem(assignment, item, student, answer)
       const { seed, entries } = fieldsOf(answer)
-      const isOwn = seed === problem.seed && Array.isArray(entries)
-      return findPathOfProblemRun(problem, isOwn ? entries.map(String) : [])
+      const isAnswer = typeof seed === 'number' && Array.isArray(entries)
+      return findPathOfProblemRun(
+        problem,
+        isAnswer ? alignEntries(problem, { seed, entries: entries.map(String) }) : [],
+      )
     }
   }
 }
