@@ -16,14 +16,17 @@ const hasPlainResults = async (): Promise<boolean> =>
 
 /** Asks for a password at once if a shared storage holds private work as plain text. The bar stays if the teacher cancels. */
 export function UnprotectedWorkBar() {
-  const revision = useLectureDraftsRevision()
+  useLectureDraftsRevision()
   const [areResultsPlain, setAreResultsPlain] = useState<boolean>()
   const isUnprotected = areResultsPlain === true || listUnprotectedKeys().length > 0
   useEffect(protectCodeDrafts, [])
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a conversion announces itself with a new revision.
   useEffect(() => {
-    if (areResultsPlain !== false) void hasPlainResults().then(setAreResultsPlain)
-  }, [revision])
+    if (areResultsPlain === false) return
+    const check = () => void hasPlainResults().then(setAreResultsPlain)
+    check()
+    // A conversion announces itself as a change of the drafts.
+    return useLectureDraftsRevision.subscribe(check)
+  }, [areResultsPlain])
   useEffect(() => {
     if (isUnprotected && !isDeclined)
       void protectPrivateWork().then((isProtected) => {

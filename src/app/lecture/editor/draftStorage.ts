@@ -71,7 +71,7 @@ export function storeRestOfDraft(id: string, lecture: LectureDocument, wasPlain 
 
 /** Call this after the teacher has entered a password. */
 export function storeUnsavedDrafts(): void {
-  for (const [id, { draft, isEdited }] of [...draftsWithoutPassword]) storeDraft(id, draft, isEdited)
+  for (const [id, { draft, isEdited }] of draftsWithoutPassword) storeDraft(id, draft, isEdited)
 }
 
 /** `locked` means that the draft needs a password. */
