@@ -21,7 +21,7 @@ import { chooseLectureFile, expectScreen } from './support/lectures.ts'
 test.use({ fresh: true, contextOptions: { reducedMotion: 'reduce' } })
 
 const SINGLE_FILE = pathToFileURL(resolve('dist/clusterscope.html')).href
-const [TITLE, FINGERS, SOLUTIONS] = CHORD_SLIDES.map(([title]) => title)
+const [TITLE, , SOLUTIONS] = CHORD_SLIDES.map(([title]) => title)
 
 const textStop = (title: string, fields: object = {}) => ({
   id: title.toLowerCase(),
@@ -114,7 +114,8 @@ for (const [place, app] of Object.entries({ 'in a folder': './', 'in the single 
     await expect(ownSlides.page(presented, 1)).toBeVisible()
     await visitOtherPage(page, app, testInfo)
     const found = await page.evaluate(readStorages)
-    expect(found).toContain(FINGERS)
+    const picturedPages = [...found.matchAll(/page\/slides-\w+\.pdf\/(\d+)/g)].map(([, number]) => Number(number))
+    expect(new Set(picturedPages)).toEqual(new Set([1, 2, 4, 5]))
     for (const secret of ['PRIVATE', '%PDF', ...CHORD_SLIDES[2]]) expect(found).not.toContain(secret)
 
     await test.step('without the password, the class sees the shown pages', async () => {
