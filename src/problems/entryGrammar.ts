@@ -14,9 +14,12 @@ import { evaluateCalculation } from './entryCalculation.ts'
 import { type NumberNotation, readNumber, roundsTo } from './entryNumbers.ts'
 import type { EntryWords } from './entryWords.ts'
 import type { NumericPartInput } from './problem.ts'
-import { isUnitSymbol } from './quantity.ts'
+import { isPercentage, isUnitSymbol } from './quantity.ts'
 
 export type NumericValue = number | readonly number[]
+
+/** `bareDigits` holds the result as it was typed, if that is one number without a % sign. */
+type ParsedValue<Value> = ParsedInput<Value> & { readonly bareDigits?: string }
 
 /** Everything that decides how a text is read. */
 export interface EntryContext {
@@ -47,6 +50,9 @@ const RANGE_SEPARATOR = /^[-–]$|to$/
 
 export const toSortedSet = (values: readonly number[]): number[] => distinctItems(values).sort(compareNumbers)
 
+/** Rounding keeps 0.07 from becoming 7.000000000000001%. */
+export const toPercent = (fraction: number): number => Number((100 * fraction).toPrecision(15))
+
 /** Says what to type, such as "Enter the number of CPUs." */
 function describeNotation({ kind, names: [name] = [], units: [unit] = [] }: NumericPartInput): string {
   if (kind !== 'number')
@@ -70,10 +76,10 @@ const calculate = (text: string, { words, notation }: EntryContext): number | un
 
 /** A percentage may be the result of its fraction, as in "1/3 ≈ 33.3%". */
 const givesResult = (exact: number, result: NumericValue, { input }: EntryContext): boolean =>
-  typeof result === 'number' && (roundsTo(exact, result) || (input.units?.[0] === '%' && roundsTo(100 * exact, result)))
+  typeof result === 'number' && (roundsTo(exact, result) || (isPercentage(input) && roundsTo(100 * exact, result)))
 
 /** Reads a normalized entry in one notation. */
-export function readEntry(entry: string, context: EntryContext): ParsedInput<NumericValue> {
+export function readEntry(entry: string, context: EntryContext): ParsedValue<NumericValue> {
   const { input, words } = context
   const isNumber = input.kind === 'number'
   const pieces = isNumber
@@ -82,7 +88,7 @@ export function readEntry(entry: string, context: EntryContext): ParsedInput<Num
   const sides = pieces.flatMap((piece, i) => {
     if (i % 2 === 1) return []
     const text = piece.trim()
-    const parsed = isNumber ? readOneNumber(text, context) : readList(text, context)
+    const parsed: ParsedValue<NumericValue> = isNumber ? readOneNumber(text, context) : readList(text, context)
     return { text, parsed, nextSign: pieces[i + 1], calculated: parsed.ok ? undefined : calculate(text, context) }
   })
   const last = sides.at(-1) as (typeof sides)[number]
@@ -97,9 +103,16 @@ export function readEntry(entry: string, context: EntryContext): ParsedInput<Num
     if (calculated !== undefined) {
       if (!Number.isNaN(calculated) && !givesResult(calculated, value, context)) return WRONG_CALCULATION
     } else if (parsed.ok) {
+      // In "14 → 21", the key of the question labels its node.
+      if (isNumber && i === 0 && words.isGivenKey(text) && /^:$|[→⟶⇒➔➜>]/.test(nextSign ?? '')) continue
+      const isItsFraction =
+        isPercentage(input) &&
+        parsed.bareDigits !== undefined &&
+        result.parsed.bareDigits === undefined &&
+        toPercent(Number(parsed.value)) === value
       const isUnrounded =
         isRounded && !Number.isInteger(parsed.value) && givesResult(Number(parsed.value), value, context)
-      const isSame = String(parsed.value) === String(value) || isUnrounded
+      const isSame = String(parsed.value) === String(value) || isUnrounded || isItsFraction
       if (!isSame || !/[=≈]/.test(nextSign ?? ''))
         return invalidInputResult('The entry has more than one answer. Enter only the result.')
     } else {
@@ -112,7 +125,7 @@ export function readEntry(entry: string, context: EntryContext): ParsedInput<Num
   return result.parsed
 }
 
-function readOneNumber(text: string, context: EntryContext): ParsedInput<number> {
+function readOneNumber(text: string, context: EntryContext): ParsedValue<number> {
   const { input, words, notation } = context
   if (words.meansNone(text) && (input.units || input.canBeNone)) return { ok: true, value: 0 }
   const entry = removeBrackets(text).replace(/\p{L}+/u, (word) =>
@@ -128,7 +141,8 @@ function readOneNumber(text: string, context: EntryContext): ParsedInput<number>
   const calculated = calculate(remark, context)
   const after = calculated === undefined || Number.isNaN(calculated) ? rest : unit
   if (!words.canFollowNumber(after)) return refuse(after, context)
-  return after === rest || givesResult(calculated as number, value, context) ? { ok: true, value } : WRONG_CALCULATION
+  if (after !== rest && !givesResult(calculated as number, value, context)) return WRONG_CALCULATION
+  return { ok: true, value, bareDigits: /%|percent/.test(after) ? undefined : digits }
 }
 
 /** Turns "8 + 1 = 9, 8 + 2 = 10" into "9, 10". A calculation that does not give its result stays. */
@@ -173,7 +187,7 @@ function readList(text: string, context: EntryContext): ParsedInput<readonly num
   const isPair = values.length === 2 && first === '' && /^[([]/.test(rest)
   const isWholeInterval = rest.startsWith('[') && values[1] === Number(values[0]) + 1
   // A set of nodes or keys is often an interval of the ring.
-  const mayBeInterval = isSet && input.names !== undefined && isPair && !isWholeInterval
+  const mayBeInterval = isSet && input.names !== undefined && !input.isNeverInterval && isPair && !isWholeInterval
   if (mayBeRange || (isSet && separators.some((separator) => ORDERED_SEPARATOR.test(separator))))
     return invalidInputResult('Write out every number, separated by commas.')
   if (mayBeInterval)

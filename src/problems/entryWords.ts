@@ -64,6 +64,12 @@ export class EntryWords {
     return splitWords(this.#label).some((own, i, all) => own === word && all[i - 1] === 'key')
   }
 
+  /** Whether the part asks for the node of this key, as "Which node stores key 14?" does for "14". */
+  isGivenKey(digits: string): boolean {
+    const keys: readonly string[] = this.#label.match(/(?<=\b(?:key |k))\d+/g) ?? []
+    return this.isName('node') && keys.includes(digits)
+  }
+
   isSymbol(word: string): boolean {
     return SYMBOL.test(word) || isFormOrAbbreviationOf(word, this.#labelWords)
   }

@@ -9,19 +9,32 @@ import {
 } from '../engine/lecture/questionEntry.ts'
 import { invalidInputResult } from '../engine/text/parsedInput.ts'
 import { normalizePastedText } from '../engine/text/pastedNumber.ts'
+import { hasDataUnit } from './entryUnits.ts'
 import { isContentWord } from './entryWords.ts'
 import { isExpectedValue } from './marking.ts'
 import { MAX_ENTRY_LENGTH, type ParsedEntry, parseStudentAnswer } from './parseEntry.ts'
 import type { ProblemPartValue } from './problem.ts'
-import { MEASURING_UNITS, type Quantity } from './quantity.ts'
+import { isPercentage, MEASURING_UNITS, type Quantity } from './quantity.ts'
 import { normalizeShortText, toComparableText } from './shortText.ts'
 
 const NODE_NAMES = ['node', 'N', 'server', 'S', 'peer', 'process', 'P', 'replica']
 const KEY_NAMES = ['key', 'K']
 /** Finds the nouns that a headline asks to count, as in "How many hops" and "How many map tasks". */
-const COUNTED_NOUNS = /\b(?:how many|number of) ((?:\p{L}+ )??\p{L}+s\b|\p{L}+)/u
+const COUNTED_NOUNS = /\b(?:how many|number of) ((?:\p{L}+ )??\p{L}+s\b|\p{L}+)/iu
 /** Finds the noun that a headline asks to name, as in "Which datanode". */
 const ASKED_NOUN = /\bwhich (?:of the )?(\p{L}+)/u
+/** Matches a headline that asks for several nodes. Unlike keys, they do not fill an interval. */
+const ASKS_FOR_NODES =
+  /\b(?:which|what|list|name|give) (?:(?:of|all|the|two|three) )*(?:\p{L}*nodes|servers|peers|processes|replicas)\b/iu
+/** Finds the word after "the" in a request, as in "What is the minimum quorum size?" */
+const ASKED_ADJECTIVE = /\b(?:what(?: is| was|['’]s)|give|find|compute|calculate|enter) the (\p{L}+)/u
+/** These words are hedges, unless the headline asks for that extreme. */
+const EXTREMES = [
+  ['minimum', 'min', 'minimal', 'smallest', 'lowest'],
+  ['maximum', 'max', 'maximal', 'largest', 'highest'],
+]
+/** In a count, these nouns are synonyms. */
+const MACHINE_NOUNS = ['node', 'server', 'replica', 'machine', 'peer']
 
 /** A short unit such as "ms" is a symbol, not a plural. */
 const toSingular = (noun: string): string => noun.replace(/(?<=\p{L}{3})s$/u, '')
@@ -32,20 +45,29 @@ function listUnits(unit: string): string[] {
   return [...spellings, ...(MEASURING_UNITS.find(isSameUnit) ?? [])]
 }
 
+/** A noun that the headline uses means something else, as "node" does in "How many replicas does each node hold?" */
+const listSynonyms = (units: readonly string[], question: string): string[] =>
+  units.some((unit) => MACHINE_NOUNS.includes(unit)) ? MACHINE_NOUNS.filter((noun) => !question.includes(noun)) : []
+
 /** An own question does not say what its numbers mean, so its unit and its headline supply the nouns. */
 function findQuantity(headline: string, entry: QuestionEntry): Quantity {
   const question = headline.toLowerCase()
+  const adjective = ASKED_ADJECTIVE.exec(question)?.[1] ?? ''
+  const extremes = EXTREMES.find((synonyms) => synonyms.includes(adjective))
   if (entry.kind === 'number') {
     const unit = normalizePastedText(entry.unit ?? '').trim()
-    const counted = COUNTED_NOUNS.exec(question)?.[1]?.split(' ').filter(isContentWord) ?? []
+    // Only the letter case tells "Mb" from "MB".
+    const counted = (COUNTED_NOUNS.exec(headline)?.[1]?.split(' ') ?? [])
+      .map((noun) => (hasDataUnit(noun) ? noun : noun.toLowerCase()))
+      .filter(isContentWord)
     const units = (unit ? [unit] : counted).flatMap(listUnits)
-    if (units.length > 0) return { headline, units }
+    if (units.length > 0) return { headline, units: [...units, ...listSynonyms(units, question)], labels: extremes }
   }
   const asked = [ASKED_NOUN.exec(question)?.[1] ?? ''].filter(isContentWord).map(toSingular)
   const isAsked = (names: readonly string[]) => asked.some((noun) => names.includes(noun))
   const names = [...(isAsked(KEY_NAMES) ? [] : NODE_NAMES), ...(isAsked(NODE_NAMES) ? [] : KEY_NAMES)]
   // A list may start with a plural, as in "fingers 14, 14, 21".
-  const labels = entry.kind === 'number' ? [] : question.match(/\p{L}{3,}s\b/gu)?.filter(isContentWord)
+  const labels = entry.kind === 'number' ? extremes : question.match(/\p{L}{3,}s\b/gu)?.filter(isContentWord)
   return { headline, names: [...asked, ...names, 'ID', 'term', 'index'], labels }
 }
 
@@ -58,7 +80,15 @@ export function parseOwnEntry(headline: string, entry: QuestionEntry, text: stri
       ? invalidInputResult(`Too long: the limit is ${MAX_ENTRY_LENGTH} characters.`)
       : { ok: true, value: normalizeShortText(text) }
   const advice = describeEntryNotation(entry)
-  const input = { kind, ...findQuantity(headline, entry), hasDecimals: kind === 'number', advice }
+  const quantity = findQuantity(headline, entry)
+  const input = {
+    kind,
+    ...quantity,
+    hasDecimals: kind === 'number',
+    mayBeFraction: entry.kind === 'number' && Boolean(entry.unit) && isPercentage(quantity),
+    isNeverInterval: ASKS_FOR_NODES.test(headline),
+    advice,
+  }
   return parseStudentAnswer({ label: '', input }, text)
 }
 

@@ -1,14 +1,16 @@
+import { withoutAmbiguousPoint } from '../engine/lecture/questionEntry.ts'
 import { distinctItems } from '../engine/text/collections.ts'
 import { invalidInputResult, type ParsedInput, quoteUserInput } from '../engine/text/parsedInput.ts'
 import { normalizePastedText } from '../engine/text/pastedNumber.ts'
 import { formatCount, formatWithSeparators } from '../engine/text/plural.ts'
-import { readEntry } from './entryGrammar.ts'
+import { type NumericValue, readEntry, toPercent } from './entryGrammar.ts'
 import { findLastAmbiguousNumber, type NumberNotation, replaceAmbiguousNumber } from './entryNumbers.ts'
+import { normalizeCurrency, toLowerCaseExceptOtherUnits } from './entryUnits.ts'
 import { EntryWords } from './entryWords.ts'
 import type { NumericPartInput, ProblemPart, ProblemPartValue } from './problem.ts'
-import { isUnitSymbol } from './quantity.ts'
+import { isPercentage, isUnitSymbol } from './quantity.ts'
 
-/** One meaning of an ambiguous separator. */
+/** One meaning of an ambiguous number. */
 export interface EntryReading {
   /** The ambiguous digits in a spelling that has only this meaning. */
   readonly label: string
@@ -16,7 +18,7 @@ export interface EntryReading {
   readonly text: string
 }
 
-/** An entry with an ambiguous separator is unreadable, and has the `readings` from which the student can choose. */
+/** An entry with an ambiguous number is unreadable, and has the `readings` from which the student can choose. */
 export type ParsedEntry = ParsedInput<ProblemPartValue> & { readonly readings?: readonly EntryReading[] }
 
 /** No right entry comes near this length, and the grammar's patterns are slow on very long text. */
@@ -43,6 +45,10 @@ function listNotations({ kind, hasDecimals = false, significantDigits, names }: 
   return separators.map((thousands) => ({ thousands, hasDecimalComma: hasDecimals }))
 }
 
+/** A growth of 1,250% or 12,500% occurs, but nobody gives such a percentage to five digits, as in 99,875%. */
+const isImplausiblePercentage = (value: NumericValue): boolean =>
+  typeof value === 'number' && Math.abs(value) > 10_000 && value % 10 !== 0
+
 const askWhichIsMeant = (digits: string, readings: readonly EntryReading[]): ParsedEntry => ({
   ok: false,
   error: `${quoteUserInput(digits)} is ambiguous. Do you mean ${readings.map(({ label }) => `“${label}”`).join(' or ')}?`,
@@ -67,22 +73,41 @@ export function parseStudentAnswer({ label, input }: Pick<ProblemPart, 'label' |
   if (ambiguity) return ambiguity
   const words = new EntryWords(label, input)
   const copiedLabel = `${normalize(label).toLowerCase()}:`
-  const entry = typed
-    .toLowerCase()
+  const entry = normalizeCurrency(toLowerCaseExceptOtherUnits(typed, input.units), input.units)
     .slice(typed.toLowerCase().startsWith(copiedLabel) ? copiedLabel.length : 0)
     // "3!" could be a factorial.
     .replace(/[.,;]$|(?<![\d)])!$/, '')
     .replace(KEY_VALUE_PAIR, (pair, key: string, value: string) => (words.isKey(key) ? value : pair))
   const results = listNotations(input).map((notation) => readEntry(entry, { input, words, notation }))
   const readable = results.filter((result) => result.ok)
-  const [parsed = results[0] as ParsedEntry] = readable
+  const plausible = readable.filter(({ value }) => !(isPercentage(input) && isImplausiblePercentage(value)))
+  const candidates = plausible.length > 0 ? plausible : readable
+  const [parsed = results[0] as (typeof results)[number]] = candidates
   if (!parsed.ok) return invalidInputResult(restoreCaseOfQuotation(parsed.error, typed))
-  if (distinctItems(readable.map(({ value }) => String(value))).length === 1) return parsed
+  if (distinctItems(candidates.map(({ value }) => String(value))).length === 1) {
+    const { value, bareDigits } = parsed
+    const isFraction = typeof value === 'number' && value !== 0 && Math.abs(value) <= 1
+    return input.mayBeFraction && isFraction && bareDigits !== undefined
+      ? askWhichPercentageIsMeant(typed, bareDigits, value)
+      : { ok: true, value }
+  }
   const digits = findLastAmbiguousNumber(typed.toLowerCase()) ?? typed
   const spellings = [digits.replace(/[.,]/, ''), `${digits.replace(',', '.')}0`]
   return askWhichIsMeant(
     digits,
     spellings.map((spelling) => ({ label: spelling, text: replaceAmbiguousNumber(typed, digits, spelling) })),
+  )
+}
+
+function askWhichPercentageIsMeant(typed: string, digits: string, value: number): ParsedEntry {
+  // A label or a calculation before the number stays in the entry.
+  const start = typed.endsWith(digits) ? typed.slice(0, -digits.length) : ''
+  return askWhichIsMeant(
+    digits,
+    [value, toPercent(value)].map((percent) => ({
+      label: `${percent}%`,
+      text: `${start}${withoutAmbiguousPoint(String(percent))}%`,
+    })),
   )
 }
 

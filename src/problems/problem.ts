@@ -17,6 +17,10 @@ export interface NumericPartInput extends Quantity {
   readonly canBeNone?: boolean
   /** Whether the list is a path, so that "3 to 5" and "3-5" are no ranges. */
   readonly isPath?: boolean
+  /** Whether a percentage up to 1 needs its % sign, because "0.25" could also mean 25%. */
+  readonly mayBeFraction?: boolean
+  /** Whether nobody writes the set as an interval, so that "[34, 38]" has two items. */
+  readonly isNeverInterval?: boolean
   /** Says what to type, if the first of `names` or `units` does not. */
   readonly advice?: string
 }

@@ -10,7 +10,7 @@ export interface Quantity {
   readonly headline?: string
 }
 
-/** The spellings of each unit of size and time, and of each word that multiplies a number. */
+/** The spellings of each unit of size, time and money, and of each word that multiplies a number. */
 export const MEASURING_UNITS: readonly (readonly string[])[] = [
   ['bit'],
   ['B', 'byte'],
@@ -27,6 +27,9 @@ export const MEASURING_UNITS: readonly (readonly string[])[] = [
   ['h', 'hour'],
   ['day'],
   ['%', 'percent'],
+  ['$', 'dollar', 'USD'],
+  ['€', 'euro', 'EUR'],
+  ['£', 'GBP'],
   ['hundred'],
   ['thousand'],
   ['million'],
@@ -34,6 +37,8 @@ export const MEASURING_UNITS: readonly (readonly string[])[] = [
 ]
 
 export const isUnitSymbol = (unit: string): boolean => unit === '%' || unit === 'MB'
+
+export const isPercentage = ({ units = [] }: Quantity): boolean => units.includes('%')
 
 export const MEGABYTES: Quantity = { units: ['MB', 'MiB', 'M', 'megabyte', 'mebibyte', 'MByte'], labels: ['size'] }
 

@@ -4,8 +4,13 @@ import { normalizePastedText } from '../engine/text/pastedNumber.ts'
 
 /** Matches single quotation marks only as a pair, because the apostrophe of "n'" changes the meaning. */
 const SINGLE_QUOTED = /(?<![\p{L}\d])'(.+?)'(?![\p{L}\d])/gu
+/** Matches an exclamation mark after a digit, a closing parenthesis or a lone letter. The "t" of "don't" is not alone. */
+const FINAL_FACTORIAL = /(?:[\d)⌉⌋]|(?<!\p{L}'?)\p{L}) ?!(?=\.?$)/u
 
-/** Removes letter case, quotation marks, repeated spaces, and a final period or exclamation mark. */
+const removeFinalPunctuation = (text: string): string =>
+  text.replace(FINAL_FACTORIAL.test(text) ? /\.$/ : /(?<![.!])[.!]$/, '').trim()
+
+/** Removes letter case, quotation marks, repeated spaces, and a final period or exclamation mark, but no factorial. */
 export function normalizeShortText(text: string): string {
   const plain = normalizePastedText(text.replaceAll('´', "'"))
     .toLowerCase()
@@ -17,9 +22,7 @@ export function normalizeShortText(text: string): string {
     .replace(/["“”„«»`]/g, '')
     .replace(SINGLE_QUOTED, '$1')
     .trim()
-    .replace(/(?<![.!])[.!]$/, '')
-    .trim()
-  return bare || plain
+  return removeFinalPunctuation(bare) || plain
 }
 
 /**

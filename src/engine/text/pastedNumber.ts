@@ -4,12 +4,19 @@ import { invalidInputResult, type ParsedInput, quoteUserInput } from './parsedIn
 export type UnitConversionTable = readonly (readonly [pattern: RegExp, factor: number])[]
 
 const MAX_NUMBER_TEXT_LENGTH = 100
-const SUPERSCRIPT = /[⁰¹²³⁴-⁹⁻]+/g
+const SUPERSCRIPT = /[⁰¹²³⁴-⁾ⁱⁿʰ-ʸˡ-ˣᴬ-ᵡᶜᶠᶻ]+/g
 /** Digits in groups of three, as in "10,000.5", "10 000", "10'000" and the Indian "1,00,000". */
 const GROUPED = /^[1-9]\d{0,2}(?:(?:,\d\d)*(?:,\d{3})+(?:\.\d+)?|(?:[ '’_]\d{3})+(?:[.,]\d+)?)$/
 /** Matches points that separate thousands, as in "1.000.000" and "1.000,5". A lone "1.000" is read as a decimal. */
 const GROUPED_WITH_POINTS = /^[1-9]\d{0,2}(?:(?:\.\d{3}){2,}|(?:\.\d{3})+,\d+)$/
 const NUMBER_AND_UNIT = /^([-+]?)(0x[\da-f]+|[.,]?\d(?:[.,'’_ ]?\d)*)(?:\.?e([-+]?\d+)|\^(-?\d+))?[ -]?(.*?)[.,;]?$/i
+
+/** An exponent of several parts gets parentheses, because 2ⁿ⁻¹ is not 2^n-1. The ending of "1ˢᵗ" is no exponent. */
+function formatExponent(superscript: string): string {
+  const plain = superscript.normalize('NFKC')
+  if (/^(?:st|nd|rd|th)$/.test(plain)) return plain
+  return /^(?:[−+]?(?:\d+|\p{L})?|\([^()]*\))$/u.test(plain) ? `^${plain}` : `^(${plain})`
+}
 
 /**
  * Converts full-width digits, special spaces and minus signs to ASCII, and other multiplication signs to ×. Superscripts
@@ -17,7 +24,7 @@ const NUMBER_AND_UNIT = /^([-+]?)(0x[\da-f]+|[.,]?\d(?:[.,'’_ ]?\d)*)(?:\.?e([
  */
 export const normalizePastedText = (text: string): string =>
   text
-    .replace(SUPERSCRIPT, '^$&')
+    .replace(SUPERSCRIPT, formatExponent)
     .normalize('NFKC')
     .replaceAll('−', '-')
     .replace(/[✕✖⨯∗]/g, '×')

@@ -145,6 +145,42 @@ test('two candidates are undecided, whichever is right', async () => {
   )
 })
 
+test('a size in bits never scores for a size in bytes, or the reverse', async () => {
+  const prefixes = fc.constantFrom('K', 'M', 'G', 'Mi')
+  const rates = fc.constantFrom('', '/s', 'ps')
+  await fc.assert(
+    fc.property(sizes, prefixes, rates, sums, fc.boolean(), (correct, prefix, rate, sum, isBytes) => {
+      const [unit, other] = [isBytes, !isBytes].map((bytes) => prefix + (bytes ? 'B' : 'b') + rate)
+      const mark = (typed: string) =>
+        markQuestion({ kind: 'number', correct, unit }, sum(correct, `${plainSpelling(correct)} ${typed}`))
+      expect([unit, unit.toLowerCase(), other].map(mark), unit).toEqual([1, 1, 'undecided'])
+    }),
+    SETTINGS,
+  )
+})
+
+test('a percentage or its fraction scores, or exactly one of its offered readings does', async () => {
+  const thousandths = fc.oneof(fc.integer({ min: 1, max: 2000 }), fc.integer({ min: 1, max: 100_000 }))
+  const notations = fc.constantFrom<(count: number) => string>(
+    (count) => `${count / 1000}`,
+    (count) => `${count / 1000}%`,
+    (count) => `${count / 1000} %`.replace('.', ','),
+    (count) => `${count / 100_000}`,
+    (count) => `${count}/100000 = ${count / 100_000}`,
+  )
+  await fc.assert(
+    fc.property(thousandths, notations, (count, write) => {
+      const entry = { kind: 'number', correct: count / 1000, unit: '%' } as const
+      const typed = write(count)
+      const { readings = [{ text: typed }] } = parseOwnEntry(HEADLINE, entry, typed)
+      expect(readings.map(({ text }) => markQuestion(entry, text)).sort(), typed).toEqual(
+        [0, 1].slice(-readings.length),
+      )
+    }),
+    SETTINGS,
+  )
+})
+
 const kinds = fc.constantFrom('list', 'set')
 const lists = fc.uniqueArray(fc.oneof(fc.nat(63), fc.nat(2000)), { minLength: 1, maxLength: 4 })
 
@@ -196,7 +232,8 @@ test('a short text scores in any case, spacing and quotation marks, and is other
   await fc.assert(
     fc.property(texts, decorations, changes, additions, (accepted, decoration, change, addition) => {
       const entry = { kind: 'text', correct: [accepted] } as const
-      expect(markQuestion(entry, fillIn(decoration, change(accepted)))).toBe(1)
+      const mayBeFactorial = decoration === 'A!' && /[)N]$/.test(accepted)
+      expect(markQuestion(entry, fillIn(decoration, change(accepted)))).toBe(mayBeFactorial ? 'undecided' : 1)
       expect(markQuestion(entry, fillIn(addition, accepted, 'master'))).toBe('undecided')
     }),
     SETTINGS,

@@ -89,6 +89,51 @@ describe('a typed answer', () => {
     for (const answer of answers) expect.soft(mark(question, answer), answer).toBe('undecided')
   })
 
+  const percent = (correct: number) => number({ correct, unit: '%' })
+  const set = (claim: string) => ({ claim, entry: { kind: 'set', correct: [34, 38] } })
+
+  test.each<[question: object, right: string[], undecided: string[]]>([
+    [percent(99.875), ['99.875', '99.875%', '99,875 %', '799/800 = 99.875%'], ['0.99875']],
+    [percent(1250), ['1250%'], ['1,250%', '1.250']],
+    [percent(25), ['25', '1/4 = 25%', '0.25 = 25%'], ['0.25', '1/4 = 0.25', '0.25 (1/4)', '25% = 0.25', '0.25% = 25%']],
+    [percent(0.25), ['0.25%', '0,25 percent'], ['0.25']],
+    [percent(100), ['100'], ['1']],
+    [percent(0), ['0'], []],
+    [text('n!'), ['N!', 'n !', 'n!.', '"n!"'], ['n']],
+    [text('n', '(n-1)', '5'), ['n.'], ['n!', '(n-1)!', '5!']],
+    [text("it can't"), ["It can't!"], []],
+    [text('2^n', '2^(k-1)', '1st'), ['2ⁿ', '2ᴺ', '2ᵏ⁻¹', '1ˢᵗ'], ['2n', '2ᵏ-1']],
+    [text('2n', '2^n-1'), ['2ⁿ - 1'], ['2ⁿ', '2ⁿ⁻¹']],
+    [number({ correct: 100, unit: 'MB/s' }), ['100 mb/s', '800 Mb/s / 8 = 100 MB/s'], ['100 Mb/s']],
+    [number({ correct: 100, unit: 'Mbps' }), ['100 Mbps', '100 mbps'], ['100 MBps']],
+    [number({ correct: 27, unit: 'B' }), ['27 B', '27 bytes', '0x1b'], ['27 b', '27b']],
+    [number({ correct: 1536 }, 'How many MB are stored?'), ['1536 MB', '1536 mb'], ['1536 Mb', 'Mb: 1536']],
+    [
+      number({ correct: 4, unit: '$' }),
+      ['$4', '4 $', '$ 4.00', '2 × $2 = $4', '4 dollars'],
+      ['€4', '$4k', '$4-$5', '$4 $5'],
+    ],
+    [number({ correct: 4, unit: '$/h' }), ['$4/h', '4 $/h'], ['$4/day']],
+    [set('Which nodes store key 30?'), ['[34, 38]', '(34, 38)'], ['(34, 38]', '34-38']],
+    [set('Which keys move?'), ['{34, 38}'], ['[34, 38]', '(34, 38)']],
+    [
+      number({ correct: 21 }, 'Which node stores key 14?'),
+      ['14 -> 21', '14: N21'],
+      ['15 -> 21', '21 -> 14', '14 = 21', '14 → 21 → 32'],
+    ],
+    [
+      number({ correct: 3 }, 'What is the minimum quorum size?'),
+      ['minimum: 3', 'min = 3', 'The minimum is 3.'],
+      ['maximum: 3'],
+    ],
+    [number({ correct: 3 }, 'With the minimum timeout, how many hops?'), [], ['minimum: 3']],
+    [number({ correct: 3 }, 'How many replicas must reply?'), ['3 nodes', '3 servers'], ['3 keys']],
+    [number({ correct: 3 }, 'How many replicas does each node hold?'), ['3 replicas'], ['3 nodes']],
+  ])('%#: is read with the unit and the headline of %j', (question, right, undecided) => {
+    for (const answer of right) expect.soft(mark(question, answer), answer).toBe(1)
+    for (const answer of undecided) expect.soft(mark(question, answer), answer).toBe('undecided')
+  })
+
   test('has a model answer with one reading', () => {
     expect(mark(seconds, createModelQuestionAnswer({ choices: [], ...seconds } as Question))).toBe(1)
   })

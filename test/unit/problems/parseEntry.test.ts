@@ -104,7 +104,7 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
     /^Size of the last block/,
     '28 MB',
     ['28 MiB', '28MB', '28M', '28 megabytes', '28 (MB)', '540 MB - 512 MB = 28 MB', 'last block: 28 MB'],
-    ['28 GB', '28 KB', '28 blocks', '28 (GB)'],
+    ['28 GB', '28 Mb', '28 Mib', '28 KB', '28 blocks', '28 (GB)'],
   ],
   [
     /^Total storage/,
