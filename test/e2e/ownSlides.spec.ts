@@ -92,7 +92,7 @@ test('the zip file keeps the whole PDF, and a link only the shown pages', async 
   await editor.shareLink(page).click()
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#/lecture/~')
   const link = await page.evaluate(() => navigator.clipboard.readText())
-  await expect(ownSlides.leftOut(page)).toContainText('1 skipped page (3)')
+  await expect(ownSlides.leftOut(page)).toContainText('(3)')
   const { value } = decompressFromUrl(link.split('~')[1], 1e6)
   expect(JSON.stringify(value)).not.toContain(SOLUTIONS)
   expect(await countPages(value.pdfs)).toBe(4)

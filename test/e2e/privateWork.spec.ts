@@ -5,6 +5,7 @@ import { pathToFileURL } from 'node:url'
 import type { Page, TestInfo } from '@playwright/test'
 import { unzipSync } from 'fflate'
 import { compressForUrl } from '../../src/store/url/urlCompression.ts'
+import { box, createPdf, text } from '../support/pdfFiles.ts'
 import { CHORD_SLIDES, createDeck } from '../support/slideDecks.ts'
 import { gradingPage } from './locators/assignmentResults.ts'
 import { password } from './locators/assignmentTeacher.ts'
@@ -85,6 +86,21 @@ async function openSpeakerView(page: Page): Promise<Page> {
   const [speaker] = await Promise.all([page.context().waitForEvent('page'), page.keyboard.press('s')])
   return speaker
 }
+
+test('a PDF with covered text needs the password', async ({ page }) => {
+  const content = `${text('Exercise', 40, 200)} ${text('Solution', 40, 100)} ${box(0, 30, 90, 200, 30)}`
+  await open(page, '#/teach')
+  const buffer = Buffer.from(await createPdf([{ content }]))
+  await page.locator('input[type=file]').setInputFiles({ name: 'covered.pdf', mimeType: '', buffer })
+  await expect(editor.saveStatus(page, 'locked')).toBeVisible()
+  expect(await page.evaluate(readStorages)).not.toContain('%PDF')
+  await enterPassword(page)
+  await waitUntilSaved(page)
+  expect(await page.evaluate(readStorages)).not.toMatch(/%PDF|Solution/)
+  await page.reload()
+  await enterPassword(page)
+  await expect(ownSlides.page(page, 1)).toBeVisible()
+})
 
 for (const [place, app] of Object.entries({ 'in a folder': './', 'in the single file': SINGLE_FILE })) {
   test(`${place}, no other page reads a note or a skipped page, and the draft presents without the password`, async ({

@@ -32,10 +32,10 @@ export interface TestPage {
 const PAGE_BOX = [0, 0, 480, 270]
 
 /** Creates a PDF with pages of 480 by 270 points. `secret` goes into every part of the file that no page draws. */
-export async function createPdf(pages: readonly TestPage[], secret = 'unused'): Promise<Uint8Array> {
+export async function createPdf(pages: readonly TestPage[], secret?: string): Promise<Uint8Array> {
   const file = await PDFDocument.create()
   const { context, catalog } = file
-  const layer = context.register(context.obj({ Type: 'OCG', Name: PDFString.of(secret) }))
+  const layer = context.register(context.obj({ Type: 'OCG', Name: PDFString.of(secret ?? 'Layer') }))
   catalog.set(PDFName.of('OCProperties'), context.obj({ OCGs: [layer], D: { OFF: [layer] } }))
   const Resources = {
     Font: { Sans: context.register(context.obj({ Type: 'Font', Subtype: 'Type1', BaseFont: 'Helvetica' })) },
@@ -50,8 +50,8 @@ export async function createPdf(pages: readonly TestPage[], secret = 'unused'): 
     const all = {
       Resources: { ...Resources, XObject: { Form } },
       Contents: context.register(context.flateStream(content)),
-      Metadata: context.register(context.flateStream(secret)),
-      Annots: annotations.map(({ type, draws, says = secret }) => {
+      Metadata: context.register(context.flateStream(secret ?? '')),
+      Annots: annotations.map(({ type, draws, says = secret ?? '' }) => {
         const fields = { Subtype: type, Rect: PAGE_BOX, QuadPoints: [0, 270, 480, 270, 0, 0, 480, 0] }
         return context.register(context.obj({ ...fields, Contents: PDFString.of(says), AP: { N: addForm(draws) } }))
       }),
@@ -59,6 +59,7 @@ export async function createPdf(pages: readonly TestPage[], secret = 'unused'): 
     }
     for (const [name, value] of Object.entries(all)) node.set(PDFName.of(name), context.obj(value))
   }
+  if (secret === undefined) return file.save()
   file.setTitle(secret)
   file.addJavaScript('script', secret)
   await file.attach(new TextEncoder().encode(secret), 'solutions.txt')

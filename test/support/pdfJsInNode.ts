@@ -3,6 +3,7 @@ import { getDocument } from 'pdfjs-dist/legacy/build/pdf.mjs'
 import { WorkerMessageHandler } from 'pdfjs-dist/legacy/build/pdf.worker.mjs'
 import { vi } from 'vitest'
 import { drawLoadedPage } from '../../src/app/pdf/drawStudentPage.ts'
+import { inspectPdf } from '../../src/app/pdf/inspectPdf.ts'
 import { readTextOfPage } from '../../src/app/pdf/pageText.ts'
 
 /** Lets the app start the worker of pdf.js. Returns a function that undoes this. */
@@ -28,6 +29,8 @@ async function mapPages(bytes: Uint8Array, read) {
 
 /** Draws every page of a PDF for students. */
 export const drawPages = (bytes: Uint8Array) => mapPages(bytes, drawLoadedPage)
+
+export const inspect = async (bytes: Uint8Array) => (await mapPages(bytes, ({ document }) => inspectPdf(document)))[0]
 
 /** Returns the lines of each page, as a search finds them. */
 export const readLines = (bytes: Uint8Array): Promise<string[][]> =>

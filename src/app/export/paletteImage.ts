@@ -1,5 +1,6 @@
 import { zlibSync } from 'fflate'
 import { addToCount } from '../../engine/text/collections.ts'
+import { sumOverItems } from '../../protocols/collections.ts'
 
 /**
  * An image with at most 256 colors. A figure has few colors, so it looks the same as in full color and takes about a
@@ -35,17 +36,44 @@ export function createPaletteImage(pixels: Pixels): PaletteImage {
 }
 
 /** Like `createPaletteImage`, with the browser's own compression, which is several times as fast. */
-export async function createLargePaletteImage(pixels: Pixels): Promise<PaletteImage> {
-  const { rows, ...image } = indexColors(pixels)
-  const compressed = new Response(rows).body?.pipeThrough(new CompressionStream('deflate'))
-  return { ...image, compressedRows: await new Response(compressed).bytes() }
+export async function createLargePaletteImage(pixels: Pixels, counts = countColors(pixels)): Promise<PaletteImage> {
+  const { rows, ...image } = indexColors(pixels, counts)
+  return { ...image, compressedRows: await compressRows(rows) }
 }
 
-function indexColors({ data, width, height }: Pixels) {
-  // Signed values of opaque pixels are small integers, which JavaScript engines compare and hash quickly.
-  const pixels = new Int32Array(data.buffer, data.byteOffset, width * height)
+export const compressRows = (rows: Uint8Array<ArrayBuffer>): Promise<Uint8Array> =>
+  new Response(new Response(rows).body?.pipeThrough(new CompressionStream('deflate'))).bytes()
+
+/** Text in a few colors has about 1,000 shades at its edges. A photograph has far more. */
+const MAX_SHADES = 10_000
+/** A gradient covers more of a page than the edges of its text do. */
+const MAX_SHARE_OF_CHANGED_PIXELS = 0.02
+
+/** Returns undefined if a palette would visibly change the image, as it does with a photograph or a gradient. */
+export async function createFaithfulPaletteImage(pixels: Pixels): Promise<PaletteImage | undefined> {
+  const counts = countColors(pixels, MAX_SHADES + 1)
+  if (counts.size > MAX_SHADES) return undefined
+  const colors = choosePalette(counts)
+  const changedShare = 1 - sumOverItems(colors, (color) => counts.get(color) ?? 0) / (pixels.width * pixels.height)
+  const isFaithful = colors.length < MAX_COLORS && changedShare <= MAX_SHARE_OF_CHANGED_PIXELS
+  return isFaithful ? createLargePaletteImage(pixels, counts) : undefined
+}
+
+/** Signed values of opaque pixels are small integers, which JavaScript engines compare and hash quickly. */
+const toIntegers = ({ data, width, height }: Pixels) => new Int32Array(data.buffer, data.byteOffset, width * height)
+
+/** Counts the pixels of each color, and stops when it has found `maxColors` colors. */
+function countColors(image: Pixels, maxColors = Number.POSITIVE_INFINITY): Map<number, number> {
   const counts = new Map<number, number>()
-  forEachRun(pixels, width, (color, start, end) => addToCount(counts, color, end - start))
+  forEachRun(toIntegers(image), image.width, (color, start, end) => {
+    if (counts.size < maxColors) addToCount(counts, color, end - start)
+  })
+  return counts
+}
+
+function indexColors(image: Pixels, counts = countColors(image)) {
+  const { width, height } = image
+  const pixels = toIntegers(image)
   const colors = choosePalette(counts)
   const indexOf = new Map(Array.from(counts.keys(), (color) => [color, findNearestColor(colors, color)]))
   // Each row starts with a byte for its PNG filter. Zero means no filter.

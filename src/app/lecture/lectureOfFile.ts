@@ -6,7 +6,7 @@ import type { LinkOpeningError } from '../routing/linkTarget.ts'
 import { FILE_LECTURE_NAME, readContent } from '../standalone/singleFileHtml.ts'
 import { readLectureBundle } from './lectureFiles.ts'
 import { findBuiltInLectureId, parseLectureFileText } from './loadLecture.ts'
-import { markAsPublic } from './privateLectures.ts'
+import { markHandOutAsPublic } from './privateLectures.ts'
 
 const text = import.meta.env.IS_SINGLE_FILE ? readContent('lecture') : undefined
 
@@ -25,7 +25,7 @@ async function readLectureOfFile(): Promise<LectureDocument | LinkOpeningError> 
     ? readLectureBundle({ text, pdfs: decodePdfs(JSON.parse(pdfs)) })
     : parseLectureFileText(text))
   if (!read.ok) return { title: 'Could not open the lecture in this file', lines: formatErrorLines(read.errors) }
-  lectureOfFile = markAsPublic(read.lecture)
+  lectureOfFile = markHandOutAsPublic(read.lecture)
   return lectureOfFile
 }
 

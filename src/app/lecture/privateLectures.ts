@@ -1,6 +1,7 @@
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
-import { listPdfPages } from '../../engine/lecture/lecturePdfs.ts'
-import { hasPrivateParts } from '../../engine/lecture/studentLecture.ts'
+import { listPdfFiles, listPdfPages } from '../../engine/lecture/lecturePdfs.ts'
+import { hasPrivateParts, hasSpeakerNotes } from '../../engine/lecture/studentLecture.ts'
+import { storedPdfFacts } from '../pdf/pdfFacts.ts'
 
 /** Ticking a stop on the overview creates a new lecture, but keeps each stop's list of key steps. */
 const publicKeySteps = new WeakSet<object>()
@@ -14,25 +15,32 @@ export function markAsPublic(lecture: LectureDocument): LectureDocument {
   return lecture
 }
 
-/** By PDF, the highest page number that any lecture in this tab has had. */
-const lastPages = new Map<string, number>()
+/** A link or an app file is public, unless the teacher has made it with speaker notes. */
+export const markHandOutAsPublic = (lecture: LectureDocument): LectureDocument =>
+  hasSpeakerNotes(lecture) ? lecture : markAsPublic(lecture)
 
-/** Call this before the teacher can remove a page, because no gap shows that the last page is missing. */
-export function notePagesOfPdfs(lecture: LectureDocument): void {
-  for (const { file, page } of listPdfPages(lecture)) lastPages.set(file, Math.max(lastPages.get(file) ?? 0, page))
-}
-
-/** Whether a PDF has a page whose stop the teacher has removed. That page is as private as a skipped page. */
-function hasRemovedPages(lecture: LectureDocument): boolean {
-  notePagesOfPdfs(lecture)
-  return Map.groupBy(listPdfPages(lecture), ({ file }) => file)
-    .entries()
-    .some(([file, references]) => new Set(references.map(({ page }) => page)).size < (lastPages.get(file) ?? 0))
-}
-
-/** Whether a lecture or its PDFs hold anything that students do not get. */
-export function isPrivateLecture(lecture: LectureDocument): boolean {
+function isPublic(lecture: LectureDocument): boolean {
   const keyStepsByStop = listKeyStepsByStop(lecture)
-  const isPublic = keyStepsByStop.length > 0 && keyStepsByStop.every((keySteps) => publicKeySteps.has(keySteps))
-  return !isPublic && (hasRemovedPages(lecture) || hasPrivateParts(lecture))
+  return keyStepsByStop.length > 0 && keyStepsByStop.every((keySteps) => publicKeySteps.has(keySteps))
+}
+
+/** A page whose stop the teacher has removed is as private as a skipped page. */
+const hasPdfWithPrivateParts = (lecture: LectureDocument): boolean =>
+  Map.groupBy(listPdfPages(lecture), ({ file }) => file)
+    .entries()
+    .some(([file, references]) => {
+      const pages = new Set(references.map(({ page }) => page))
+      const facts = storedPdfFacts.read(file)
+      return facts?.hasHiddenContent || pages.size < (facts?.pageCount ?? Math.max(...pages))
+    })
+
+/** Whether a lecture or its PDFs are known to hold anything that students do not get. */
+export const isPrivateLecture = (lecture: LectureDocument): boolean =>
+  !isPublic(lecture) && (hasPrivateParts(lecture) || hasPdfWithPrivateParts(lecture))
+
+/** Like `isPrivateLecture`, but looks into the PDFs first. Ask this before a shared storage gets a PDF in plain form. */
+export async function isPrivateAfterInspection(lecture: LectureDocument): Promise<boolean> {
+  for (const file of isPublic(lecture) ? [] : listPdfFiles(lecture))
+    await (await import('../pdf/pdfPages.ts')).learnPdfFacts(file)
+  return isPrivateLecture(lecture)
 }

@@ -4,6 +4,7 @@ import type { PdfPageReference } from '../../engine/lecture/lecture.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
 import type { OpenPdf } from './openPdfDocument.ts'
 import { type PdfPageText, readTextOfPage } from './pageText.ts'
+import { storedPdfFacts } from './pdfFacts.ts'
 import { loadPdfBytes } from './pdfStorage.ts'
 import type { LoadedPdfPage } from './renderPage.ts'
 
@@ -30,6 +31,12 @@ export function closePdf(file: string): void {
 }
 
 export const countPdfPages = async (file: string): Promise<number> => (await openPdf(file)).document.numPages
+
+/** Makes sure that `storedPdfFacts` has the facts of a PDF, unless the PDF cannot be opened. */
+export async function learnPdfFacts(file: string): Promise<void> {
+  const opened = storedPdfFacts.read(file) ? undefined : await openPdf(file).catch(() => undefined)
+  if (opened) storedPdfFacts.write(file, await (await import('./inspectPdf.ts')).inspectPdf(opened.document), false)
+}
 
 export async function loadPdfPage({ file, page }: PdfPageReference): Promise<LoadedPdfPage> {
   const { document } = await openPdf(file)

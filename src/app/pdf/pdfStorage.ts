@@ -4,6 +4,7 @@ import { createStore, del, delMany, entries, get, keys, set } from 'idb-keyval'
 import type { Lock } from '../../store/drafts/passwordLock.ts'
 import { encryptedStorage } from '../../store/drafts/privateStorage.ts'
 import { decryptPdf, encryptPdf } from './encryptedPdf.ts'
+import { storedPdfFacts } from './pdfFacts.ts'
 import { loadPdfOfOpener } from './pdfsOfOpener.ts'
 
 /** A PDF is too large for `localStorage`, so drafts and tabs keep only its name, and the bytes are in IndexedDB. */
@@ -81,5 +82,6 @@ export async function deleteUnusedPdfs(isNeeded: (file: string) => boolean): Pro
     const copies = (await keys<string>(files)).filter((key) => key.startsWith(file))
     await delMany(copies, files)
     await del(file, timesOfLastUse)
+    storedPdfFacts.delete(file)
   }
 }

@@ -17,8 +17,8 @@ import {
 } from 'pdf-lib'
 import { EXPORT_AUTHOR_NAME, scaleToFit } from '../export/exportedScreen.ts'
 import { type PageRectangle, SLIDE_SIZE } from '../export/slideLayout.ts'
+import { embedPicture } from './embedPicture.ts'
 import type { PageGlyph } from './pageGlyphs.ts'
-import type { PagePicture } from './pagePicture.ts'
 import type { StudentPage } from './studentPage.ts'
 
 /** A glyph of the invisible fonts. Its width is in thousandths of the font size. */
@@ -57,21 +57,11 @@ export function writeStudentPage(page: PDFPage, { picture, glyphs }: StudentPage
     concatTransformationMatrix(box.width / width, 0, 0, -box.height / height, box.x, page.getHeight() - box.y),
     pushGraphicsState(),
     concatTransformationMatrix(width, 0, 0, -height, 0, height),
-    drawObject(page.node.newXObject('Image', addImage(page.doc, picture))),
+    drawObject(page.node.newXObject('Image', embedPicture(page.doc, picture))),
     popGraphicsState(),
   )
   writeText(page, glyphs)
   page.pushOperators(popGraphicsState())
-}
-
-function addImage({ context }: PDFDocument, { width, height, format, bytes }: PagePicture): PDFRef {
-  const encoding =
-    format === 'jpeg'
-      ? { Filter: 'DCTDecode' }
-      : { Filter: 'FlateDecode', DecodeParms: { Predictor: 15, Colors: 3, Columns: width } }
-  const size = { Width: width, Height: height, BitsPerComponent: 8 }
-  const image = { Type: 'XObject', Subtype: 'Image', ColorSpace: 'DeviceRGB', Interpolate: true }
-  return context.register(context.stream(bytes, { ...image, ...size, ...encoding }))
 }
 
 function writeText(page: PDFPage, glyphs: readonly PageGlyph[]): void {

@@ -85,7 +85,7 @@ function splitIntoWords(glyphs: readonly PageGlyph[]): PageGlyph[][] {
   return words
 }
 
-const isLetterOrDigit = ({ text }: PageGlyph): boolean => /[\p{L}\p{N}]/u.test(text)
+export const isLetterOrDigit = ({ text }: PageGlyph): boolean => /[\p{L}\p{N}]/u.test(text)
 const getFontSize_px = ({ matrix: [, , c = 0, d = 0] }: PageGlyph): number => Math.hypot(c, d)
 
 /**

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { formatPictureUrl } from '../../../src/app/pdf/pagePicture.ts'
 import { createStudentPdf } from '../../../src/app/pdf/studentPdf.ts'
 import { box, createPdf, type TestPage, text } from '../../support/pdfFiles.ts'
-import { drawPages, readLines } from '../../support/pdfJsInNode.ts'
+import { drawPages, inspect, readLines } from '../../support/pdfJsInNode.ts'
 
 const share = async (pdf: Uint8Array) => createStudentPdf(await drawPages(pdf))
 const readShared = async (page: TestPage) => (await readLines(await share(await createPdf([page]))))[0]
@@ -103,4 +103,20 @@ test('a page reports a heading that cannot be read', async () => {
   const heading = text('SECRET', 40, 95, 30)
   const pages = await drawPages(await createPdf([{ content: heading }, { content: `${SHOWN} ${heading} ${COVER}` }]))
   expect(pages.map(({ hasHiddenTitle }) => hasHiddenTitle)).toEqual([false, true])
+})
+
+test('text gets a palette, and a gradient keeps all its colors', async () => {
+  const stripes = Array.from({ length: 240 }, (_, i) => `${i / 240} 0.5 1 rg ${2 * i} 0 3 270 re f`).join(' ')
+  const pages = await drawPages(await createPdf([{ content: SHOWN }, { content: stripes }]))
+  expect(pages.map(({ picture }) => picture.palette !== undefined)).toEqual([true, false])
+  expect(await readColor({ content: stripes }, 121, 100)).toEqual([64, 128, 255])
+})
+
+test.each<[string, TestPage[], boolean]>([
+  ['only visible text', [{ content: SHOWN }], false],
+  ['covered text', [{ content: `${SHOWN} ${SECRET} ${COVER}` }], true],
+  ['text that a later overlay shows', [{ content: `1 0 0 1 2000 2000 cm ${SECRET}` }, { content: SECRET }], false],
+  ['a comment', [{ annotations: [{ type: 'Text', draws: '' }] }], true],
+])('a PDF with %s is inspected for hidden content', async (_, pages, hasHiddenContent) => {
+  expect(await inspect(await createPdf(pages))).toEqual({ pageCount: pages.length, hasHiddenContent })
 })

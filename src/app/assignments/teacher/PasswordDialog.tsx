@@ -70,8 +70,8 @@ export function PasswordDialog({ storage, lock: storedLock, purpose, hasUnprotec
         {isNew ? (
           <>
             <p>
-              Choose a password that encrypts your speaker notes, unticked stops, answer keys and grading results.
-              Without it, {OTHER_PAGES} could read them in this browser’s storage.
+              Choose a password that encrypts your speaker notes, unticked stops, hidden text in slides, answer keys and
+              grading results. Without it, {OTHER_PAGES} could read them in this browser’s storage.
               {hasUnprotectedWork && ' Some of your work there is not encrypted yet.'}
             </p>
             {field('New password', true)}

@@ -58,16 +58,16 @@ export function unlockAssignments(draftId?: string, lockOfResults?: Lock): Promi
   )
 }
 
-/** Resolves to false if the teacher chooses to present only what students get. */
-export const unlockToPresent = (lock: Lock): Promise<boolean> =>
+/** Resolves to false if the teacher goes on without the password. `canPresent` says whether the students' copy is at hand. */
+export const unlockToPresent = (lock: Lock, canPresent = true): Promise<boolean> =>
   requestPassword(
     () => lock,
-    () => 'present',
+    () => (canPresent ? 'present' : 'open'),
   )
 
 /** Resolves to false if the teacher cancels. */
-export async function protectPrivateWork(): Promise<boolean> {
-  const isUnlocked = await unlockAssignments()
+export async function protectPrivateWork(draftId?: string): Promise<boolean> {
+  const isUnlocked = await unlockAssignments(draftId)
   if (isUnlocked) await convertPrivateWork()
   return isUnlocked
 }

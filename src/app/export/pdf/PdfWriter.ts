@@ -16,6 +16,8 @@ import { hasFormulaMarkup } from '../../../narration/story/formulaMarkup.ts'
 import { sumOverItems } from '../../../protocols/collections.ts'
 import { stripControlCharacters } from '../../../ui/dom/xml.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
+import { embedPicture } from '../../pdf/embedPicture.ts'
+import { toPagePicture } from '../../pdf/pagePicture.ts'
 import type { StudentPage } from '../../pdf/studentPage.ts'
 import { writeStudentPage } from '../../pdf/studentPdf.ts'
 import { formatFormulasAsText } from '../captureFormulas.ts'
@@ -183,27 +185,11 @@ export class PdfWriter {
     return (await this.#file.save()) as Uint8Array<ArrayBuffer>
   }
 
-  /**
-   * Writes the compressed pixels directly. pdf-lib's own PNG support would convert them to full color, which is larger.
-   */
-  #drawImage(page: PDFPage, { width, height, palette, compressedRows }: PaletteImage, box: PageRectangle): void {
-    const { context } = this.#file
-    const colors = PDFHexString.of(Array.from(palette, (byte) => byte.toString(16).padStart(2, '0')).join(''))
-    const stream = context.stream(compressedRows, {
-      Type: 'XObject',
-      Subtype: 'Image',
-      Width: width,
-      Height: height,
-      BitsPerComponent: 8,
-      ColorSpace: ['Indexed', 'DeviceRGB', palette.length / 3 - 1, colors],
-      Filter: 'FlateDecode',
-      // Predictor 15 means that each row starts with a PNG filter byte.
-      DecodeParms: { Predictor: 15, Columns: width },
-    })
+  #drawImage(page: PDFPage, image: PaletteImage, box: PageRectangle): void {
     page.pushOperators(
       pushGraphicsState(),
       concatTransformationMatrix(box.width, 0, 0, box.height, box.x, page.getHeight() - box.y - box.height),
-      drawObject(page.node.newXObject('Image', context.register(stream))),
+      drawObject(page.node.newXObject('Image', embedPicture(this.#file, toPagePicture(image)))),
       popGraphicsState(),
     )
   }

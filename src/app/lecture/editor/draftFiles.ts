@@ -3,11 +3,16 @@
 import { create } from 'zustand'
 import type { LectureDocument, PdfPageReference } from '../../../engine/lecture/lecture.ts'
 import { listPdfFiles } from '../../../engine/lecture/lecturePdfs.ts'
+import { isStorageShared } from '../../../store/drafts/isStorageShared.ts'
 import type { Lock } from '../../../store/drafts/passwordLock.ts'
-import { findLockOfDraft, listPdfsOfDrafts } from './draftPrivacy.ts'
+import { isPrivateAfterInspection } from '../privateLectures.ts'
+import { findLockOfDraft, isDraftPrivate, listPdfsOfDrafts, markDraftAsPrivate } from './draftPrivacy.ts'
 
-/** `refused` means that the storage is full or blocked, and `missing` that the browser has lost a PDF. */
-export type DraftFilesStatus = 'saving' | 'refused' | 'missing'
+/**
+ * `refused` means that the storage is full or blocked, `missing` that the browser has lost a PDF, and `locked` that the
+ * draft needs a password.
+ */
+export type DraftFilesStatus = 'saving' | 'refused' | 'missing' | 'locked'
 
 /** By draft ID. A draft whose files are all stored has no status. */
 export const useDraftFilesStatus = create<Readonly<Record<string, DraftFilesStatus | undefined>>>()(() => ({}))
@@ -30,7 +35,8 @@ const setStatus = (id: string, status: DraftFilesStatus | undefined): void => {
 }
 
 function warnBeforeUnload(event: Event): void {
-  if (jobCount > 0 || Object.values(useDraftFilesStatus.getState()).includes('refused')) event.preventDefault()
+  const statuses = Object.values(useDraftFilesStatus.getState())
+  if (jobCount > 0 || statuses.includes('refused') || statuses.includes('locked')) event.preventDefault()
 }
 
 function enqueue(job: () => Promise<void>): void {
@@ -81,10 +87,12 @@ async function storeLatestVersion(id: string): Promise<void> {
   const lecture = waiting.get(id)
   if (lecture === undefined) return
   waiting.delete(id)
-  const lock = findLockOfDraft(id)
   let status: DraftFilesStatus | undefined
   try {
-    status = await storePdfs(id, lecture, lock)
+    const mayStayPlain = isStorageShared && findLockOfDraft(id) === undefined
+    if (mayStayPlain && (await isPrivateAfterInspection(lecture))) markDraftAsPrivate(id)
+    const lock = findLockOfDraft(id)
+    status = lock === undefined && isDraftPrivate(id) ? 'locked' : await storePdfs(id, lecture, lock)
     if (lock !== undefined) {
       const pages = await (await import('../storedStudentParts.ts')).storeStudentParts(id, lecture)
       if (status === undefined && pages.length > 0) await storePages(id, pages)

@@ -5,7 +5,7 @@ import { isStorageShared } from '../../../store/drafts/isStorageShared.ts'
 import type { Lock } from '../../../store/drafts/passwordLock.ts'
 import { encryptedStorage } from '../../../store/drafts/privateStorage.ts'
 import { isPrivateLecture } from '../privateLectures.ts'
-import { lectureDraftStore, listLectureDrafts } from './draftList.ts'
+import { lectureDraftListStore, lectureDraftStore, listLectureDrafts } from './draftList.ts'
 
 export const describeContents = (lecture: LectureDocument): DraftContents => ({
   lectureId: lecture.id,
@@ -49,4 +49,16 @@ export function needsEncryption(draft: DraftListEntry): boolean {
   if (draft.assignmentId !== undefined) return true
   const contents = draft.isEdited ? findContents(draft) : undefined
   return contents !== undefined && (contents.isPrivate || hasPrivatePdf(contents.pdfs))
+}
+
+export const isDraftPrivate = (id: string): boolean =>
+  listLectureDrafts().some((draft) => draft.id === id && needsEncryption(draft))
+
+/** Records that an inspection of the draft's PDFs has found private parts. `convertPrivateWork` then encrypts it. */
+export function markDraftAsPrivate(id: string): void {
+  const drafts = listLectureDrafts().map((draft) => {
+    const contents = draft.id === id ? findContents(draft) : undefined
+    return contents ? { ...draft, contents: { ...contents, isPrivate: true } } : draft
+  })
+  lectureDraftListStore.write('', drafts, false)
 }

@@ -74,8 +74,7 @@ export function storeUnsavedDrafts(): void {
   for (const [id, { draft, isEdited }] of draftsWithoutPassword) storeDraft(id, draft, isEdited)
 }
 
-/** `locked` means that the draft needs a password. */
-export type DraftSaveStatus = 'saved' | 'locked' | DraftFilesStatus
+export type DraftSaveStatus = 'saved' | DraftFilesStatus
 
 /** A draft is saved only if a reload brings back its text and all its PDFs. */
 export function findSaveStatus(id: string): DraftSaveStatus {

@@ -2,7 +2,6 @@ import { create } from 'zustand'
 import { createDraftId } from '../../../store/drafts/DraftStore.ts'
 import { showErrorNotice } from '../../../store/notices.ts'
 import { keepInkThroughEdit } from '../../ink/screenNames.ts'
-import { notePagesOfPdfs } from '../privateLectures.ts'
 import { listLectureDrafts } from './draftList.ts'
 import { deleteStoredDraft, rememberOpenDraft, storeDraft } from './draftStorage.ts'
 import { type KeyStepChange, updateDraftKeyStep } from './model/draftEdits.ts'
@@ -57,7 +56,6 @@ export const useEditorTerms = (): EditorTerms => useLectureEditor(({ draft }) =>
 export function showDraft(draftId: string, draft: LectureDraft): void {
   const selected = (listDraftStops(draft)[0] ?? draft.sections[0])?.id
   rememberOpenDraft(draftId)
-  notePagesOfPdfs(draft)
   useLectureEditor.setState({ ...CLOSED, draftId, draft, selected })
 }
 

@@ -1,6 +1,5 @@
 import type { LectureDocument } from '../../../engine/lecture/lecture.ts'
 import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
-import { hasSpeakerNotes } from '../../../engine/lecture/studentLecture.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { thrownErrorMessage } from '../../../engine/text/errorMessage.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
@@ -15,7 +14,7 @@ import { loadLectureOfFile } from '../lectureOfFile.ts'
 import { USER_LECTURE_ID } from '../lectureStore.ts'
 import { loadBuiltInLecture } from '../loadLecture.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
-import { markAsPublic } from '../privateLectures.ts'
+import { markHandOutAsPublic } from '../privateLectures.ts'
 
 const LINK_PROBLEMS = {
   truncated: 'The link is incomplete.',
@@ -57,6 +56,6 @@ async function readLinkedLecture(value: unknown): Promise<LectureDocument | Link
   const read = await readLectureBundle({ text: JSON.stringify(pdfs ? file : value), pdfs: decodePdfs(pdfs) })
   if (!read.ok) return refuseLink(...formatErrorLines(read.errors))
   // A link of an earlier release can have speaker notes, which the app then keeps out of the address.
-  if (!isOwnAssignment(read.lecture)) return hasSpeakerNotes(read.lecture) ? read.lecture : markAsPublic(read.lecture)
+  if (!isOwnAssignment(read.lecture)) return markHandOutAsPublic(read.lecture)
   return (await adoptAssignment(read.lecture)) ?? { title: 'The assignment was not opened', lines: [], canRetry: true }
 }

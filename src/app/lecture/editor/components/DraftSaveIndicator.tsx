@@ -1,6 +1,6 @@
 import { useEffect } from 'react'
 import { Button } from '../../../../ui/controls/Button.tsx'
-import { unlockAssignments } from '../../../assignments/teacher/unlockAssignments.tsx'
+import { protectPrivateWork } from '../../../assignments/teacher/unlockAssignments.tsx'
 import { useDraftFilesStatus } from '../draftFiles.ts'
 import { useLectureDraftsRevision } from '../draftList.ts'
 import { type DraftSaveStatus, findSaveStatus } from '../draftStorage.ts'
@@ -10,7 +10,7 @@ import styles from './DraftSaveIndicator.module.css'
 const STATUS_TEXTS: Record<DraftSaveStatus, string> = {
   saved: 'Draft saved in this browser',
   saving: 'Saving the slides…',
-  locked: 'Draft not saved: notes and unticked stops need a password',
+  locked: 'Draft not saved: its private parts need a password',
   refused: 'Draft not saved: the storage is full or blocked',
   missing: 'Draft saved without its PDF, which this browser has lost',
 }
@@ -35,7 +35,7 @@ export function DraftSaveIndicator() {
       if (document.activeElement?.matches('textarea, input[type="text"], input:not([type])')) return
       clearInterval(timer)
       askedDraftIds.add(id)
-      void unlockAssignments(id)
+      void protectPrivateWork(id)
     }
     const timer = setInterval(ask, DIALOG_DELAY_ms)
     return () => clearInterval(timer)
@@ -45,7 +45,7 @@ export function DraftSaveIndicator() {
       <span className={styles.status} data-draft-status={status}>
         {STATUS_TEXTS[status]}
       </span>
-      {status === 'locked' && <Button onClick={() => void unlockAssignments(id)}>Enter a password…</Button>}
+      {status === 'locked' && <Button onClick={() => void protectPrivateWork(id)}>Enter a password…</Button>}
     </>
   )
 }
