@@ -4,7 +4,7 @@ import { isAppCopyIframe } from '../../store/embedded.ts'
 import styles from './InkLayer.module.css'
 import { InkToolbar } from './InkToolbar.tsx'
 import { findInkLocation, subscribeToInkLocation } from './inkLocation.ts'
-import { clearInk, type InkLocation, undoInk } from './inkStorage.ts'
+import { BOARD_SCREEN, clearInk, type InkLocation, undoInk } from './inkStorage.ts'
 import { closeInkTools, inkEdits, useInkTools } from './inkTools.ts'
 import { PenSurface } from './PenSurface.tsx'
 import { PointerSurface } from './PointerSurface.tsx'
@@ -12,9 +12,6 @@ import { StrokeShape } from './StrokeShape.tsx'
 import { placeStroke } from './strokeAnchors.ts'
 import { type ScreenInk, useScreenInk } from './useScreenInk.ts'
 import { type ScreenLayout, useScreenLayout } from './useScreenLayout.ts'
-
-/** A lecture or run has one board, so that the lecturer can return to a drawing from any screen. */
-const BOARD_SCREEN = '(board)'
 
 /** The ink and the drawing tools of presenter mode. */
 export function InkLayer() {

@@ -2,7 +2,7 @@ import { create } from 'zustand'
 import type { LectureDocument } from '../../engine/lecture/lecture.ts'
 import { selectStudentParts } from '../../engine/lecture/studentLecture.ts'
 import { type InkStroke, readInk } from '../../loading/stored/readInk.ts'
-import { DraftStore } from '../../store/drafts/DraftStore.ts'
+import { DraftStore, unsavedDrafts } from '../../store/drafts/DraftStore.ts'
 import { isStorageShared } from '../../store/drafts/isStorageShared.ts'
 import { encryptedStorage, privateStorage } from '../../store/drafts/privateStorage.ts'
 import { useLecture } from '../lecture/lectureStore.ts'
@@ -31,6 +31,9 @@ export interface InkLocation {
   readonly screen: string
 }
 
+/** A lecture or run has one board, so that the lecturer can return to a drawing from any screen. */
+export const BOARD_SCREEN = '(board)'
+
 const formatKey = ({ document, screen }: InkLocation): string => `${document}#${screen}`
 
 const readKey = (key: string): readonly InkStroke[] => storedInk.read(key) ?? []
@@ -40,7 +43,7 @@ function createPrivacyTest(lecture: LectureDocument | undefined): (key: string) 
   if (!isStorageShared || lecture === undefined || !isPrivateLecture(lecture)) return () => false
   const prefix = formatKey({ document: `lecture/${lecture.id}`, screen: '' })
   const sections = lecture.assignment ? [] : selectStudentParts(lecture).sections
-  const shownIds = sections.flatMap(({ id, stops }) => [id, ...stops.map((stop) => stop.id)])
+  const shownIds = [BOARD_SCREEN, ...sections.flatMap(({ id, stops }) => [id, ...stops.map((stop) => stop.id)])]
   return (key) => key.startsWith(prefix) && !shownIds.includes(key.slice(prefix.length).split('/')[0] ?? '')
 }
 
@@ -62,6 +65,8 @@ function writeKey(key: string, strokes: readonly InkStroke[]): void {
   const notice = isPrivate && encryptedStorage.needsPassword ? PASSWORD_NOTICE : undefined
   // Saving the user's own work may open a browser prompt, which must not appear in front of a class.
   if (strokes.length > 0) (isPrivate ? storedInk : plainInk).write(key, strokes, false, notice)
+  // Without the password, the teacher has seen only the strokes that are not saved.
+  else if (encryptedStorage.findMissingLock(storedInk.keyOf(key))) unsavedDrafts.delete(storedInk.keyOf(key))
   else storedInk.delete(key)
   notifyOfChange()
 }
