@@ -13,7 +13,7 @@ import { loadAssignmentFromText } from '../../src/library/gradeClass.ts'
 import { loadScenarioDependencies } from '../../src/loading/loadScenarioDependencies.ts'
 import { publicLecture } from '../support/lectures.ts'
 import { publicScenario } from '../support/scenarios.ts'
-import { gradingPage } from './locators/assignmentResults.ts'
+import { GRADING_TEXTS, gradingPage } from './locators/assignmentResults.ts'
 import { assignmentEditor } from './locators/assignmentTeacher.ts'
 import { editor } from './locators/lectureEditor.ts'
 import { teachPage } from './locators/topics.ts'
@@ -73,7 +73,7 @@ test('a dropped Moodle zip is graded as in Node.js, and each run can be replayed
   await expect(gradingPage.automaticChoice(page)).toBeVisible()
   expect(await readScores(page)).toEqual(Object.fromEntries(expected.students.map(({ id, score }) => [id, score])))
   await expect(gradingPage.rejected(page)).toContainText('report.pdf')
-  await expect(gradingPage.ungraded(page)).toContainText('File cannot be read')
+  await expect(gradingPage.ungraded(page)).toContainText(GRADING_TEXTS.unreadableFile)
   await expect(gradingPage.notes(page)).toContainText('../<b>s3')
   await expectNoViolations(page, 'class results')
 
@@ -186,7 +186,7 @@ test('decisions survive a reload and a second tab, and the downloads equal the c
   const download = async (entry: typeof gradingPage.downloadCsv) => (await downloadFromMenu(page, entry)).content
   await gradingPage.downloadMenu(page).click()
   await gradingPage.downloadClassList(page).click()
-  await expect(page.getByRole('dialog')).toContainText('“Allow updating records that have been modified')
+  await expect(page.getByRole('dialog')).toContainText(GRADING_TEXTS.moodleBox)
   const worksheet = await downloadWith(gradingPage.confirmDownload(page))
   expect(String(worksheet.content)).toBe(readFileSync(path(files.gradebook), 'utf8'))
   expect(String(await download(gradingPage.downloadCsv))).toBe(readFileSync(path(files.csv), 'utf8'))
@@ -223,7 +223,7 @@ test('no typed text or click is lost, and the page says which decisions are safe
   await test.step('closing the dialog applies an adjustment, or reports and keeps an incomplete one', async () => {
     await gradingPage.adjustBy(await openStudent(page, 's1')).fill('-2')
     await page.keyboard.press('Escape')
-    const notice = page.getByText('Could not apply the adjustment for s1')
+    const notice = page.getByText(GRADING_TEXTS.adjustmentRefused)
     await expect(notice).toBeVisible()
     const dialog = await openStudent(page, 's1')
     await expect(gradingPage.adjustBy(dialog)).toHaveValue('-2')
@@ -233,14 +233,14 @@ test('no typed text or click is lost, and the page says which decisions are safe
     await expect(notice).toBeHidden()
   })
   await test.step('the page offers a file, and reminds the teacher until it holds every decision', async () => {
-    await expect(gradingPage.storageStatus(page)).toContainText('the browser may delete them')
+    await expect(gradingPage.storageStatus(page)).toContainText(GRADING_TEXTS.mayBeDeleted)
     await expect(gradingPage.decisionsReminder(page)).toBeVisible()
     expect(String((await downloadWith(gradingPage.downloadDecisionsInFooter(page))).content)).toContain('Late')
     await expect(gradingPage.decisionsReminder(page)).toBeHidden()
     await expect(gradingPage.saved(page)).toBeVisible()
     await page.evaluate(() => sessionStorage.setItem('isGranted', ''))
     await page.reload()
-    await expect(gradingPage.storageStatus(page)).toContainText('They stay until')
+    await expect(gradingPage.storageStatus(page)).toContainText(GRADING_TEXTS.areKept)
     await gradingPage.toDecideTab(page).click()
     await expect(gradingPage.decisionsReminder(page)).toBeHidden()
     await gradingPage.points(page, 0).click()

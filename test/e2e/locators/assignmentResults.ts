@@ -72,3 +72,12 @@ export const gradingPage = {
   downloadDecisions: button('Your decisions (JSON)'),
   downloadFeedback: button('Download feedback'),
 }
+
+/** Parts of the grading page's sentences. */
+export const GRADING_TEXTS = {
+  unreadableFile: 'File cannot be read',
+  moodleBox: '“Allow updating records that have been modified',
+  adjustmentRefused: 'Could not apply the adjustment for s1',
+  mayBeDeleted: 'the browser may delete them',
+  areKept: 'They stay until',
+}
