@@ -9,7 +9,7 @@ import {
   parseStudentAnswers,
 } from '../problems/marking.ts'
 import { MAX_ENTRY_LENGTH, parseStudentAnswer } from '../problems/parseEntry.ts'
-import type { PracticeProblem, ProblemPart } from '../problems/problem.ts'
+import { isCorrectAsFraction, type PracticeProblem, type ProblemPart } from '../problems/problem.ts'
 import type { AnswerVerdict } from './grades.ts'
 import type { AssignmentItem } from './items.ts'
 import { DAMAGED_ANSWER_TEXT } from './taskSetup.ts'
@@ -80,7 +80,12 @@ function explainLostPart(
   if (isEmptyEntry(entry))
     return { reason: `${solution}, and you entered nothing. ${explanation}`, mistake: `No answer for “${label}”.` }
   const quoted = `“${entry.trim()}”`
-  if (parseStudentAnswer(part, entry).ok)
+  const parsed = parseStudentAnswer(part, entry)
+  if (parsed.ok && !entry.includes('%') && isCorrectAsFraction(part, parsed.value)) {
+    const reason = `${solution}. Your entry ${quoted} is correct only as a fraction, not as a percentage.`
+    return { reason, mistake: `A fraction for “${label}”.`, isUndecided: true }
+  }
+  if (parsed.ok)
     return {
       reason: `${solution}, not ${quoted}. ${mark?.diagnosis ?? explanation}`,
       mistake: mark?.diagnosis ?? `Wrong answer for “${label}”.`,

@@ -41,6 +41,13 @@ export const expectPercentage = (share: number) =>
     expected: roundHalfUpToDigits(100 * share, 3),
   }) as const
 
+/** Whether a value such as 0.25 is the share that a part asks for in percent. */
+export const isCorrectAsFraction = ({ input, expected }: ProblemPart, value: ProblemPartValue): boolean =>
+  input.kind === 'number' &&
+  input.units === PERCENT.units &&
+  typeof value === 'number' &&
+  expectPercentage(value).expected === expected
+
 /** Returns a `diagnose` function for a list of common wrong values, each with the sentence that explains it. */
 export function createKnownMistakeExplainer(
   mistakes: readonly (readonly [ProblemPartValue, string])[],

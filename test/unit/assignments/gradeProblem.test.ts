@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { gradeProblemAnswer } from '../../../src/assignments/gradeProblem.ts'
+import { expectPercentage } from '../../../src/problems/problem.ts'
 import { loadGenerator } from '../../property/problems/support.ts'
 
 /** A file of 540 MB, in blocks of 128 MB with 3 replicas. */
@@ -54,4 +55,16 @@ it('the feedback explains every wrong part', async () => {
     const feedback = `“${label}”, the correct answer is ${String(expected)}, not “${values[i]}”. ${diagnose(values[i]) ?? explanation}`
     expect(reason.includes(i < 4 ? feedback : `“${label}”`), label).toBe(i < 4)
   }
+})
+
+it.each([
+  ['25', 1, undefined],
+  ['0.25', 0, true],
+  ['1/4 = 0.25', 0, true],
+  ['0.25%', 0, undefined],
+  ['0.5', 0, undefined],
+])('for 25 percent, the entry %s earns %i, and only the right fraction is undecided', (entry, share, undecided) => {
+  const problem = { seed: 1, parts: [{ label: 'Share (%)', explanation: '', ...expectPercentage(0.25) }] }
+  const verdict = gradeProblemAnswer(problem, { seed: 1, entries: [entry] }, false)
+  expect([verdict.share, verdict.undecided]).toEqual([share, undecided])
 })
