@@ -11,7 +11,7 @@ export const ownSlides = {
   addDropped: button('Add as further pages'),
   confirmDialog: byRole('dialog', 'Which pages may students get?'),
   confirmPage: (scope: Scope, number: number) => byRole('checkbox', new RegExp(`^Page ${number} `))(scope),
-  tickShownPages: button('Tick all that were shown'),
+  tickShownPages: button('Tick the pages with unchanged text'),
   showTicked: button(/^Show \d+ pages?$/),
   skippedRows: (scope: Scope) => scope.locator('[data-outline-row][data-is-optional] b'),
   exportAssignment: button(/^Export as a quiz or slides/),

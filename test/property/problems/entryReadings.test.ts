@@ -173,9 +173,10 @@ test('a percentage or its fraction scores, or exactly one of its offered reading
       const entry = { kind: 'number', correct: count / 1000, unit: '%' } as const
       const typed = write(count)
       const { readings = [{ text: typed }] } = parseOwnEntry(HEADLINE, entry, typed)
-      expect(readings.map(({ text }) => markQuestion(entry, text)).sort(), typed).toEqual(
-        [0, 1].slice(-readings.length),
-      )
+      expect(
+        readings.map(({ text }) => markQuestion(entry, text)).sort((a, b) => a - b),
+        typed,
+      ).toEqual([0, 1].slice(-readings.length))
     }),
     SETTINGS,
   )

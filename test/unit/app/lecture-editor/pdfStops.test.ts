@@ -94,6 +94,19 @@ describe('replacing the PDF', () => {
     expect(redraw('ABC', 'BAC')).toEqual({ shown: [2, 3], unconfirmed: [] })
   })
 
+  test('only a page with the text of a shown page can be ticked together with others', () => {
+    const toDeck = (file, texts) => ({
+      file,
+      pages: texts.map((text, i) => ({ title: 'T', lines: ['T', text, `${i + 1} / ${texts.length}`] })),
+    })
+    const old = toDeck('old.pdf', ['one ring', 'find key 17', 'two steps', 'two steps'])
+    const stops = createPageStops(old).map((stop, i) => ({ ...stop, optional: i === 3 }))
+    const draft = createLectureDraft({ ...EMPTY_LECTURE, sections: [{ title: 'Slides', stops }] })
+    const next = toDeck('new.pdf', ['news', 'one ring', 'find key 17 at 20', 'two steps', 'two steps'])
+    const { unconfirmed } = replaceDeck(draft, old, next)
+    expect(unconfirmed.map(({ hasShownText }) => hasShownText)).toEqual([false, true, false, false, false])
+  })
+
   test('asks nothing if the lecture shows every page', () => {
     expect(redraw('ABC', 'xyz', (stop) => stop)).toEqual({ shown: [1, 2, 3], unconfirmed: [] })
   })

@@ -17,8 +17,8 @@ const STATUS_LABELS = { shown: 'Changed', skipped: 'Changed, was skipped', new: 
 export function ConfirmPagesDialog({ pages, onClose }: Props): ReactElement {
   const [ticked, setTicked] = useState<ReadonlySet<UnconfirmedPage>>(new Set())
   const close = () => onClose([...ticked])
-  // A new page number in the footer changes every page.
-  const shownBefore = new Set(pages.filter(({ before }) => before === 'shown'))
+  // A new page number in the footer changes every page. A page with other text may be a solution.
+  const withSameText = new Set(pages.filter(({ before, hasShownText }) => before === 'shown' && hasShownText))
   return (
     <ModalDialog title="Which pages may students get?" className={styles.wide} onClose={close}>
       <div className={styles.body}>
@@ -44,8 +44,8 @@ export function ConfirmPagesDialog({ pages, onClose }: Props): ReactElement {
         </ul>
       </div>
       <div className={styles.actions}>
-        {shownBefore.size > 1 && (
-          <Button onClick={() => setTicked(ticked.union(shownBefore))}>Tick all that were shown</Button>
+        {withSameText.size > 1 && (
+          <Button onClick={() => setTicked(ticked.union(withSameText))}>Tick the pages with unchanged text</Button>
         )}
         <Button weight="solid" onClick={close}>
           {ticked.size === 0 ? 'Skip all' : `Show ${formatCount(ticked.size, 'page')}`}

@@ -39,6 +39,8 @@ export interface UnconfirmedPage {
   readonly pdf: PdfPageReference
   /** The state of the page's earlier version. A new page has none. */
   readonly before?: 'shown' | 'skipped'
+  /** Whether the page has the text of a page that was shown, except for a page number, and of no page that was not. */
+  readonly hasShownText?: boolean
 }
 
 export interface DeckReplacement {
@@ -84,6 +86,19 @@ export function leavesOutPages(draft: LectureDraft, file: string, pageCount: num
   return included.size < pageCount || stops.some(({ pdf, optional }) => pdf && optional)
 }
 
+/** A footer may count the pages or, in Beamer, the frames. It is the first or the last line. */
+const formatWithoutPageNumber = ({ lines }: DeckPage): string =>
+  lines.map((line, i) => (i === 0 || i === lines.length - 1 ? line.replace(/\d+( ?\/ ?\d+)?$/, '#') : line)).join('\n')
+
+function createShownTextTest(draft: LectureDraft, old: Deck, next: Deck): (page: number) => boolean {
+  const shown = new Set(
+    listDraftStops(draft).map(({ pdf, optional }) => !optional && pdf?.file === old.file && pdf.page),
+  )
+  const pagesByText = Map.groupBy(old.pages.keys(), (i) => formatWithoutPageNumber(old.pages[i] as DeckPage))
+  const texts = next.pages.map(formatWithoutPageNumber)
+  return (page) => pagesByText.get(texts[page - 1] ?? '')?.every((i) => shown.has(i + 1)) === true
+}
+
 /** Maps the number of each page to its number in a new version. A unique picture is better evidence than the text. */
 export function matchDecks(old: Deck, next: Deck): Map<number, number> {
   const groupByPicture = ({ pages }: Deck) => Map.groupBy(pages.keys(), (i) => pages[i]?.pictureHash)
@@ -110,10 +125,11 @@ export function replaceDeck(draft: LectureDraft, old: Deck, next: Deck): DeckRep
 
   // Text cannot tell an exercise from its solution, so only the teacher can say that a changed page is safe to show.
   const needsConfirmation = leavesOutPages(draft, old.file, old.pages.length)
+  const hasShownText = createShownTextTest(draft, old, next)
   const unconfirmed: UnconfirmedPage[] = []
   function skipUntilConfirmed(stop: DraftLectureStop, before?: UnconfirmedPage['before']): DraftLectureStop {
     if (!needsConfirmation || !stop.pdf) return stop
-    unconfirmed.push({ stopId: stop.id, pdf: stop.pdf, ...(before && { before }) })
+    unconfirmed.push({ stopId: stop.id, pdf: stop.pdf, before, hasShownText: hasShownText(stop.pdf.page) })
     return { ...stop, optional: true }
   }
   const isUnchanged = (oldPage: number): boolean => {
