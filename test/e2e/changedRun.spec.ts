@@ -60,7 +60,7 @@ test('Esc closes the outcome’s dialog first, and only then discards the what-i
   await presenter.whatIf(page).click()
   await page.keyboard.press('End')
   await outcome.openTable(page).click()
-  await expect(page.getByRole('dialog')).toBeVisible()
+  await expect(page.getByRole('dialog')).toBeInViewport({ ratio: 1 })
   await page.keyboard.press('Escape')
   await expect(page.getByRole('dialog')).toBeHidden()
   await expect(presenter.whatIfList(page)).toBeVisible()
