@@ -75,7 +75,7 @@ function gradeEntry(headline: string, entry: QuestionEntry, typed: string): Answ
         )
       : accepted && solution
         ? `Your entry matches no accepted answer. ${solution}.`
-        : joinSentences('The teacher marks this answer.', correct && `Model answer: ${correct}`)
+        : joinSentences('A written answer is not marked automatically.', correct && `Model answer: ${correct}`)
     return { share: 0, undecided: true, answer: text, reason: joinSentences(reason, entry.explanation) }
   }
   return {

@@ -24,7 +24,7 @@ export function IdentityCases(props: IdentityCasesProps) {
     cases.length > 0 && (
       <section className={styles.section} aria-label="Hand-ins to identify">
         <h2>Which hand-ins count, and for which students?</h2>
-        <p>These hand-ins get no score until you decide.</p>
+        <p>Each of these hand-ins gets a score only after your decision.</p>
         <LongList
           entries={cases}
           firstCount={FIRST_CASE_COUNT}

@@ -89,7 +89,8 @@ export function PasswordDialog({ storage, lock: storedLock, purpose, hasUnprotec
             {purpose === 'open' && (
               <small>
                 If you have forgotten it, you need your own file of this lecture or assignment. If you have that file,
-                delete the draft under “All drafts…” on the Teach page, and open the file.
+                delete the draft under “All drafts…” on the Teach page, and open the file. Without either, the Teach
+                page can still present what students get of a lecture.
               </small>
             )}
             {purpose === 'present' && (
