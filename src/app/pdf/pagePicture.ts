@@ -16,7 +16,7 @@ export interface PagePicture extends ElementSize {
 const MAX_LOSSLESS_bytes = 450_000
 const JPEG_QUALITY = 0.9
 
-/** Each row starts with a zero byte, which means no PNG filter. Text compresses best that way. */
+/** Each row starts with a zero byte, which means no PNG filter. A filter would make a page of text larger. */
 function toRgbRows({ data, width, height }: ImageData): Uint8Array<ArrayBuffer> {
   const rows = new Uint8Array((3 * width + 1) * height)
   for (let y = 0, from = 0, to = 1; y < height; y++, to++)
