@@ -3,7 +3,7 @@ import { exercisePages } from './locators/exercisePages.ts'
 import { challenge } from './locators/exercises.ts'
 import { ownProblem, practice } from './locators/practice.ts'
 import { enterStudentId, openItem } from './support/assignmentStudent.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, expect, open, test } from './support/fixtures.ts'
 import { openLectureFile } from './support/lectures.ts'
 import { paste } from './support/paste.ts'
 
@@ -91,7 +91,7 @@ test('"Let me try first" opens a form on the hashing, quorum and Mesos exercises
 })
 
 test.describe('own values in an assignment', () => {
-  test.use({ fresh: true })
+  test.use({ ...AT_ROOT_OF_ORIGIN, fresh: true })
 
   test('a teacher sets several problems on one ring', async ({ page }) => {
     await open(page, '#/practice/chord-fingers/exercise')
