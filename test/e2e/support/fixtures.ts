@@ -32,7 +32,7 @@ interface TestFixtures {
 export const test = base.extend<TestFixtures, { kept: ReusedPages }>({
   fresh: [false, { option: true }],
   keepsAppLoaded: [false, { option: true }],
-  kept: [({ browser }, provide) => provide({ browser }), { scope: 'worker' }],
+  kept: [({ browser }, provide) => provide({ browser, byDeviceAndUrl: new Map() }), { scope: 'worker' }],
   page: async (
     { browser, kept, fresh, keepsAppLoaded, hasTouch, isMobile, colorScheme, baseURL, viewport, contextOptions },
     provide,

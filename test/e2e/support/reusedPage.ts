@@ -14,9 +14,8 @@ interface PageSettings {
  */
 export interface ReusedPages {
   readonly browser: Browser
-  phone?: Page
-  touch?: Page
-  mouse?: Page
+  /** A context keeps the base URL of its first test, so each base URL has its own pages. */
+  readonly byDeviceAndUrl: Map<string, Page>
   /** The page of the previous test, if that test has the option `keepsAppLoaded`. */
   withLoadedApp?: Page
 }
@@ -69,12 +68,13 @@ export async function getReusedPage(
   device: 'phone' | 'touch' | 'mouse',
   settings: PageSettings,
 ): Promise<Page> {
-  const previous = pages[device]
+  const key = `${device} ${settings.baseURL}`
+  const previous = pages.byDeviceAndUrl.get(key)
   const context = previous?.context() ?? (await newReturningVisitorContext(pages.browser, SECOND_TAB_OPTIONS))
   // Session storage belongs to the tab, and only a page of the app can clear it.
   const isReusable = previous?.isClosed() === false && previous.url().startsWith(settings.baseURL)
   const page = isReusable ? previous : await context.newPage()
-  pages[device] = page
+  pages.byDeviceAndUrl.set(key, page)
   for (const other of context.pages()) if (other !== page) await other.close()
   if (isReusable) await page.evaluate(clearSessionStorageOnLeaving)
   await context.clearPermissions()
