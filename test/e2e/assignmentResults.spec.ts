@@ -19,7 +19,7 @@ import { editor } from './locators/lectureEditor.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { createAssignment, saveTeacherFile } from './support/assignmentTeacher.ts'
-import { AT_ROOT_OF_ORIGIN, expect, open, test } from './support/fixtures.ts'
+import { AT_ROOT_OF_ORIGIN, delayRequests, expect, open, test } from './support/fixtures.ts'
 import {
   deleteResults,
   downloadFromMenu,
@@ -388,7 +388,12 @@ test('endless loops can be canceled, and one of them costs only its own points',
   await deleteResults(page)
 
   const files = [await createLoop(1), await createFile(assignment, 's2')]
-  await pickFiles(page, files)
+  await test.step('opening the assignment’s file does not cancel the reading of hand-ins', async () => {
+    const finishReading = await delayRequests(page, /unpackWorker/)
+    await pickFiles(page, files)
+    await pickFiles(page, [{ name: 'a.json', content: serializeLecture(assignment) }], gradingPage.openAssignmentFile)
+    finishReading()
+  })
   await expect(gradingPage.studentRows(page)).toHaveCount(2)
   const [looping, correct] = (await gradeHandIns(assignment, files, options)).students
   expect(await readScores(page)).toEqual({ s1: looping.score, s2: correct.max })

@@ -119,7 +119,8 @@ function AssignmentChooser() {
         weight="quiet"
         onClick={() =>
           chooseLocalFile('.json,application/json', (file) => {
-            cancelGradingJob()
+            // Grades of the earlier version are outdated, but files that are being read are still needed.
+            if (useGradingJob.getState().version) cancelGradingJob()
             queueJob(() => chooseAssignmentFile(file))
           })
         }
