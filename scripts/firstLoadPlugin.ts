@@ -1,7 +1,7 @@
 import { build, type Plugin, type Rolldown } from 'vite'
 import { type RouteFiles, STILL_PICTURES_FOLDER } from '../src/app/first-load/routeFiles.ts'
 import { ENTRY_MODULE, findChunksWithModules, HOME_MODULES, modulesOfLab, RUN_MODULES } from './routeModules.ts'
-import { renderThumbnailsOnce } from './thumbnailsPlugin.ts'
+import { renderThumbnailsOnce } from './thumbnails/plugin.ts'
 
 /** A Vite plugin that adds the script src/app/first-load/main.ts to the page, with the files that it refers to. */
 export function firstLoadPlugin(): Plugin {

@@ -6,7 +6,7 @@ import { packageVersionPlugin } from './packageVersionPlugin.ts'
 import { pdfDataPlugin } from './pdfDataPlugin.ts'
 import { scenarioTextsPlugin } from './scenarioTextsPlugin.ts'
 import { searchIndexPlugin } from './search/plugin.ts'
-import { thumbnailsPlugin } from './thumbnailsPlugin.ts'
+import { thumbnailsPlugin } from './thumbnails/plugin.ts'
 
 /** The plugins that the app's source needs, in the site and in the single file. */
 export const sourcePlugins = (): Plugin[] => [

@@ -9,6 +9,7 @@ import { CORE_TOPICS } from '../../labs/topics.ts'
 import { readScenario } from '../../loading/readScenario.ts'
 import { getLoadedProtocol } from '../../narration/registry.ts'
 import { locateKeySteps } from '../../narration/story/keyStepClaims.ts'
+import { getOrCompute } from '../../protocols/collections.ts'
 import type { Size } from '../../scene/graphics/figureSpace.ts'
 import { KEY_STEPS_MODE_THRESHOLD_STEPS } from '../../store/player/keySteps.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
@@ -110,8 +111,12 @@ async function renderThumbnail(
     : undefined
 }
 
-/** Runs a built-in scenario to its end. */
-async function record(name: string) {
+const runsByName = new Map<string, ReturnType<typeof runToEnd>>()
+
+/** Most lessons appear in several pictures, which share one run. */
+const record = (name: string) => getOrCompute(runsByName, name, () => runToEnd(name))
+
+async function runToEnd(name: string) {
   const read = await readScenario((await scenarioLoaders[`/public/scenarios/${name}.json`]?.()) ?? '')
   if (!read.ok) throw new Error(`A thumbnail refers to an invalid scenario: ${name}`)
   const recorder = new Recorder(getLoadedProtocol(read.scenario.lab), read.scenario)
