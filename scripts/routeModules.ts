@@ -9,6 +9,23 @@ export const RUN_MODULES =
 export const modulesOfLab = (id: string) =>
   new RegExp(`/src/(labs/${id}/(views|contents)|narration/${id}/protocol)\\.ts$`)
 
+/** The topic pages are as light as the home page, and draw no run. */
+const TOPIC_MODULES = /\/app\/topic\/TopicPage\.tsx$/
+const MENU_MODULES = /\/ui\/menus\/menuLibrary\.ts$/
+const LECTURE_MODULES = /\/app\/lecture\/routing\/lectureRoute\.ts$/
+/** A lab's table of contents does not count, because the menus load it without the lab. */
+const LAB_MODULES = /\/src\/(?:labs|narration)\/(\w+)\/(?:views|protocol)\.ts$/
+
+/** Returns the part of the app that starts by importing this module on demand, if any. */
+export function findRouteOfModule(path: string): 'home' | 'run' | 'menus' | 'lecture' | `lab/${string}` | undefined {
+  if (HOME_MODULES.test(path) || TOPIC_MODULES.test(path)) return 'home'
+  if (RUN_MODULES.test(path)) return 'run'
+  if (MENU_MODULES.test(path)) return 'menus'
+  if (LECTURE_MODULES.test(path)) return 'lecture'
+  const lab = LAB_MODULES.exec(path)?.[1]
+  return lab === undefined ? undefined : `lab/${lab}`
+}
+
 export function findChunksWithModules(
   chunks: readonly Rolldown.OutputChunk[],
   modules: RegExp,

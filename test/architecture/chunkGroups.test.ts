@@ -1,31 +1,40 @@
 import { posix, win32 } from 'node:path'
 import { expect, test } from 'vitest'
 import { createChunkGroups } from '../../scripts/chunkGroups.ts'
-import { listSourceFiles } from './sources.ts'
 
-const FILES = [...listSourceFiles(), 'node_modules/react/index.js', 'node_modules/acorn/dist/acorn.mjs']
+const [HOME, RUN, RAFT, CHORD] = [
+  'src/app/home/HomePage.tsx',
+  'src/app/run-page/LabRunPage.tsx',
+  'src/labs/raft/views.ts',
+  'src/labs/chord/views.ts',
+]
+const EDITOR = 'src/app/lecture/editor/Editor.tsx'
 
-/** Returns the names of the groups that accept each file, in a clone in the folder `root`. */
-function listGroupsByFile(root: string, idOf: (file: string) => string): Record<string, unknown[]> {
-  const groups = createChunkGroups(root)
-  const namesOf = (id: string) =>
-    groups
-      .filter(({ test }) => typeof test !== 'function' || test(id))
-      .flatMap(({ name }) => (typeof name === 'string' ? name : name(id, { getModuleInfo: () => null })) ?? [])
-  return Object.fromEntries(FILES.map((file) => [file, namesOf(idOf(file))]))
+/** The importers of each module, and its chunk. */
+const MODULES = {
+  'src/ui/Link.tsx': [[HOME, RUN], 'common'],
+  'src/ui/Stage.tsx': [[RUN, RAFT], 'page'],
+  'src/ui/Ring.tsx': [[RAFT, CHORD], 'page'],
+  'src/ui/Log.tsx': [[RAFT, EDITOR], 'raft-shared'],
+  'src/labs/raft/scene.ts': [[RAFT], 'raft'],
+  'src/protocols/raft/server.ts': [['src/labs/raft/scene.ts'], 'raft'],
+  'src/protocols/chord/node.ts': [[RAFT, CHORD], 'chord-raft'],
+  'node_modules/katex/index.js': [[EDITOR], null],
 }
 
-const ON_LINUX = listGroupsByFile('/app', (file) => posix.join('/app', file))
-
-test('a module can join the chunk of its lab or package', () => {
-  expect(ON_LINUX['src/labs/raft/views.ts']).toEqual(['start', 'raft'])
-  expect(ON_LINUX['node_modules/react/index.js']).toContain('react')
-})
+function chooseChunks(root: string, idOf: (file: string) => string) {
+  const importers = new Map(Object.entries(MODULES).map(([file, [files]]) => [idOf(file), files.map(idOf)]))
+  const getModuleInfo = (id) =>
+    importers.has(id) ? { importers: importers.get(id), dynamicImporters: [] } : { dynamicImporters: ['main'] }
+  const { name } = createChunkGroups(root).at(-1)
+  return Object.keys(MODULES).map((file) => name(idOf(file), { getModuleInfo }))
+}
 
 test.each([
+  ['on Linux', '/app', (file: string) => posix.join('/app', file)],
   ['on Windows', 'C:\\Users\\ada\\app\\', (file: string) => win32.join('C:\\Users\\ada\\app', file)],
   ['on Windows, with forward slashes', 'c:\\src\\app', (file: string) => `C:/src/app/${file}`],
   ['below a folder named src', '/home/ada/src/clone', (file: string) => `/home/ada/src/clone/${file}`],
-])('the chunks are the same in a clone %s', (_, root, idOf) => {
-  expect(listGroupsByFile(root, idOf)).toEqual(ON_LINUX)
+])('a module joins the chunk of the routes that need it, in a clone %s', (_, root, idOf) => {
+  expect(chooseChunks(root, idOf)).toEqual(Object.values(MODULES).map(([, chunk]) => chunk))
 })
