@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import react from '@vitejs/plugin-react'
 import { defineConfig, type Plugin } from 'vite'
 import { VitePWA } from 'vite-plugin-pwa'
+import { pageWrittenPlugin } from './scripts/build-site.mjs'
 import { createChunkGroups } from './scripts/chunkGroups.ts'
 import { firstLoadPlugin } from './scripts/firstLoadPlugin.ts'
 import { manual } from './scripts/manual/plugin.ts'
@@ -11,6 +12,7 @@ import { siteFileListPlugin } from './scripts/release/siteFileListPlugin.ts'
 import { singleFilePlugin } from './scripts/single-file/plugin.ts'
 import { sourcesHashPlugin } from './scripts/site-sources.mjs'
 import { sourcePlugins } from './scripts/sourcePlugins.ts'
+import { workersPlugin } from './scripts/workersPlugin.ts'
 import { STILL_PICTURES_FOLDER } from './src/app/first-load/routeFiles.ts'
 
 const LICENSES_FILE = 'licenses.txt'
@@ -73,8 +75,10 @@ export default defineConfig({
     react(),
     ...sourcePlugins(),
     strictContentSecurityPolicy(),
+    workersPlugin(),
     firstLoadPlugin(),
     manual(),
+    pageWrittenPlugin(),
     pythonRuntimePlugin(LICENSES_FILE),
     serviceWorkerLicenses(),
     singleFilePlugin(),
@@ -126,6 +130,7 @@ export default defineConfig({
     // Do not inline fonts and images. Data URLs would violate the content security policy or be cached twice.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    reportCompressedSize: false,
     license: { fileName: LICENSES_FILE },
     rolldownOptions: {
       // Without this option, the build compiles every icon of lucide-react, although the app uses only a few.

@@ -8,12 +8,24 @@ import { isSiteUpToDate } from './site-sources.mjs'
 /** A terminal rewrites one line every second. A log gets a new line for each report, so it gets fewer. */
 const PROGRESS_INTERVAL_MS = process.stderr.isTTY ? 1000 : 10_000
 
-/** Builds the site unless it is up to date, and shows the elapsed time. Returns whether the site is now up to date. */
-export async function buildSiteIfChanged() {
+/**
+ * A Vite plugin that tells `buildSiteIfChanged` when the page is written.
+ * @returns {import('vite').Plugin}
+ */
+export const pageWrittenPlugin = () => ({
+  name: 'page-written',
+  writeBundle: { order: 'pre', handler: () => void process.send?.('page written') },
+})
+
+/**
+ * Builds the site unless it is up to date, and shows the elapsed time. Returns whether the site is now up to date.
+ * @param {() => void} [onPageWritten] is called when the page works, before Python and the single file are built.
+ */
+export async function buildSiteIfChanged(onPageWritten) {
   if (isSiteUpToDate()) return true
   const startedAt = Date.now()
   const elapsed = () => `${Math.round((Date.now() - startedAt) / 1000)} s`
-  process.stderr.write('Building the site. This takes a minute or two, and is repeated only after a change.\n')
+  process.stderr.write('Building the site. This takes up to a minute, and is repeated only after a change.\n')
   const progress = setInterval(
     () => process.stderr.write(`  Building… ${elapsed()}${process.stderr.isTTY ? '\r' : '\n'}`),
     PROGRESS_INTERVAL_MS,
@@ -22,9 +34,16 @@ export async function buildSiteIfChanged() {
     cwd: root,
     // NODE_ENV=development would select the slow development build of React.
     env: { ...process.env, NODE_ENV: 'production' },
-    stdio: ['ignore', 'inherit', 'inherit'],
+    stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
   })
-  const [status] = await once(vite, 'close').finally(() => clearInterval(progress))
-  process.stderr.write(status === 0 ? `  Built the site in ${elapsed()}.\n` : '  The build failed.\n')
+  if (onPageWritten)
+    vite.once('message', () => {
+      clearInterval(progress)
+      process.stderr.write(`  Built the page in ${elapsed()}. Python and the single file follow.\n`)
+      onPageWritten()
+    })
+  const [status, signal] = await once(vite, 'close').finally(() => clearInterval(progress))
+  if (signal !== 'SIGINT')
+    process.stderr.write(status === 0 ? `  Built the site in ${elapsed()}.\n` : '  The build failed.\n')
   return status === 0
 }

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto'
-import { appendFileSync, readFileSync } from 'node:fs'
+import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { build, type Plugin, type Rolldown } from 'vite'
 import type { PythonFileList } from '../../src/sandbox/python/pythonMessages.ts'
@@ -56,10 +56,10 @@ async function createPythonFiles(): Promise<Map<string, string | Buffer>> {
 export function pythonRuntimePlugin(licensesFile: string): Plugin {
   return {
     name: 'python-runtime',
-    async generateBundle() {
-      for (const [fileName, source] of await createPythonFiles()) this.emitFile({ type: 'asset', fileName, source })
-    },
-    writeBundle({ dir = 'dist' }) {
+    // This runs after the page is written, because `npm run app` does not wait for Python.
+    async writeBundle({ dir = 'dist' }) {
+      mkdirSync(join(dir, PYTHON_RUNTIME_FOLDER), { recursive: true })
+      for (const [path, content] of await createPythonFiles()) writeFileSync(join(dir, path), content)
       const { version, license } = JSON.parse(readFileSync('node_modules/pyodide/package.json', 'utf8'))
       const notices = readFileSync('scripts/python/LICENSES.txt', 'utf8')
       appendFileSync(join(dir, licensesFile), `\n## pyodide - ${version} (${license})\n\n${notices}`)

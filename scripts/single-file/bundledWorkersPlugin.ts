@@ -1,24 +1,9 @@
-import { readdirSync, readFileSync } from 'node:fs'
-import { dirname, join, relative, resolve } from 'node:path'
+import { resolve } from 'node:path'
 import type { Plugin } from 'vite'
 import { toModulePath } from '../modulePath.ts'
+import { listWorkerNames, replaceWorkerStarts } from '../workersPlugin.ts'
 
 const MODULE_ID = 'virtual:bundled-workers'
-const NEW_WORKER = /new Worker\(new URL\('([^']+)', import\.meta\.url\), \{ type: 'module' \}\)/g
-
-const workerNameOf = (importer: string, path: string): string =>
-  toModulePath(relative('.', resolve(dirname(importer), path)))
-
-/** A worker's name is the path of its entry module. */
-export function listWorkerNames(): string[] {
-  return readdirSync('src', { recursive: true, encoding: 'utf8' })
-    .filter((path) => /\.tsx?$/.test(path))
-    .map((path) => join('src', path))
-    .flatMap((file) =>
-      [...readFileSync(file, 'utf8').matchAll(NEW_WORKER)].map(([, path = '']) => workerNameOf(file, path)),
-    )
-    .sort()
-}
 
 /**
  * A Vite plugin that starts every worker from the app's own chunks, so that the protocols are bundled only once. The
@@ -36,13 +21,9 @@ export function bundledWorkersPlugin(): Plugin {
         .map((name) => `'${name}': () => import('/${name}')`)
         .join()}}`
     },
-    transform: {
-      filter: { id: { exclude: /node_modules/ }, code: 'new Worker(new URL(' },
-      handler(code, id) {
-        const replaced = code.replace(NEW_WORKER, (_, path) => `startBundledWorker('${workerNameOf(id, path)}')`)
-        if (replaced.includes('new Worker(new URL(')) this.error(`A worker must be started as ${NEW_WORKER}`)
-        return `import { startBundledWorker } from ${starter};${replaced}`
-      },
-    },
+    transform: replaceWorkerStarts(
+      (name) => `startBundledWorker('${name}')`,
+      `import { startBundledWorker } from ${starter};`,
+    ),
   }
 }

@@ -1,3 +1,5 @@
+import { writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import type { Plugin } from 'vite'
 import { SINGLE_FILE_NAME } from '../../src/app/standalone/singleFileHtml.ts'
 import { buildSingleFile } from './buildSingleFile.ts'
@@ -6,8 +8,9 @@ import { buildSingleFile } from './buildSingleFile.ts'
 export function singleFilePlugin(): Plugin {
   return {
     name: 'single-file',
-    async generateBundle() {
-      this.emitFile({ type: 'asset', fileName: SINGLE_FILE_NAME, source: await buildSingleFile() })
+    // This runs after the page is written, because `npm run app` does not wait for the single file.
+    async writeBundle({ dir = 'dist' }) {
+      writeFileSync(join(dir, SINGLE_FILE_NAME), await buildSingleFile())
     },
     configureServer({ middlewares }) {
       middlewares.use(`/${SINGLE_FILE_NAME}`, (_, response, next) => {

@@ -88,8 +88,8 @@ describe('the zip of the site', () => {
 
 describe('the server', () => {
   /** Returns a function that requests a path exactly as it is written, and leaves the content compressed. */
-  async function serveSite() {
-    const server = createServer(createUncachedSiteHandler(join(project, 'dist')))
+  async function serveSite(build?) {
+    const server = createServer(createUncachedSiteHandler(join(project, 'dist'), build))
     await once(server.listen(0, '127.0.0.1'), 'listening')
     onTestFinished(() => server.close().closeAllConnections())
     return async (path, headers = {}, method = 'GET') => {
@@ -116,6 +116,18 @@ describe('the server', () => {
     write('dist/new.js', 'added')
     expect(await read('/')).toEqual(['gzip', true, 'new'])
     expect(await read('/new.js')).toEqual(['gzip', true, 'added'])
+  })
+
+  test('sends the page at once, and a late file when the build has ended', async () => {
+    write('dist/index.html', 'page')
+    const build = Promise.withResolvers()
+    const get = await serveSite(build.promise)
+    const paths = ['clusterscope.html', 'python/files.json', 'site-files.json']
+    const late = paths.map((path) => get(`/${path}`))
+    expect(await get('/')).toMatchObject({ status: 200 })
+    for (const path of paths) write(`dist/${path}`, path)
+    build.resolve(true)
+    expect((await Promise.all(late)).map(({ content }) => String(content))).toEqual(paths)
   })
 
   test('sends types, caching rules and redirects, and no file outside the site', async () => {
