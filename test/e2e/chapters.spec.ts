@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test'
-import { isLiveSystemPage, listLectureScreens } from '../../src/engine/lecture/lecture.ts'
+import { isLiveSystemPage } from '../../src/engine/lecture/lecture.ts'
 import { stripHeadlineMarkup } from '../../src/narration/story/keyStepClaims.ts'
 import { CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
@@ -13,10 +13,8 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { downloadExport } from './support/downloadExport.ts'
 import { findCollisions } from './support/findCollisions.ts'
 import { findHiddenContent } from './support/findHiddenContent.ts'
-import { findUnreadableActivity } from './support/findUnreadableActivity.ts'
 import { delayRequests, expect, open, openAsUser, test, waitForPaint, waitUntilReady } from './support/fixtures.ts'
-import { headlinePattern } from './support/headlinePattern.ts'
-import { expectScreen, openLectureFile, pressToNextScreen } from './support/lectures.ts'
+import { expectScreen, openLectureFile } from './support/lectures.ts'
 import { withoutPainting } from './support/painting.ts'
 import { createQuestionShiftFinder } from './support/questionShifts.ts'
 
@@ -116,37 +114,6 @@ for (const [device, viewport] of Object.entries(VIEWPORTS)) {
     await expectNoViolations(page, 'the review of mistakes')
     await study.mistakes(page).getByRole('button').click()
     await expectPosition(page, '5.0')
-  })
-}
-
-for (const id of CHAPTER_IDS) {
-  test(`${id} can be presented, each task has its controls, and nothing collides`, async ({ page }) => {
-    const file = await publicLecture(id)
-    await page.setViewportSize({ width: 1280, height: 720 })
-    await open(page, `#/${id}`)
-    await lecture.start(page).click()
-    const problems: string[] = []
-    const findShifts = createQuestionShiftFinder(page)
-    await withoutPainting(page, async () => {
-      for (const screen of listLectureScreens(file)) {
-        const stop = file.sections[screen.section].stops[screen.stop]
-        const keyStep = stop?.beats[screen.keyStep]
-        if (stop?.practice) await expect(page.locator(`[data-problem^="${stop.practice}/"] svg`).first()).toBeVisible()
-        else await expectScreen(page, keyStep ? headlinePattern(keyStep.claim) : file.sections[screen.section].title)
-        await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
-        await waitUntilReady(page)
-        const found = await findCollisions(page, `${stop?.title}, screen ${screen.keyStep + 1}`)
-        // A practice problem and a live system look different in each run, so only their text size is checked.
-        const isRandom = stop?.practice || isLiveSystemPage(stop?.page)
-        problems.push(...found.filter((problem) => !isRandom || problem.includes(': words of')))
-        problems.push(...(await findUnreadableActivity(page, stop?.title)))
-        problems.push(...(await findShifts(stop, screen.keyStep)))
-        if (keyStep?.task && !isRandom && (stop.page || keyStep.show?.controls))
-          if (!(await study.pageControls(page).count())) problems.push(`${stop.title}: the task has no controls`)
-        await pressToNextScreen(page, file, screen)
-      }
-    })
-    expect(problems).toEqual([])
   })
 }
 

@@ -1,8 +1,10 @@
 import type { Page } from '@playwright/test'
-import { listLectureScreens } from '../../src/engine/lecture/lecture.ts'
-import { LECTURE_IDS, publicLecture } from '../support/lectures.ts'
+import { isLiveSystemPage, listLectureScreens } from '../../src/engine/lecture/lecture.ts'
+import { COURSE_TOPICS } from '../../src/labs/catalog.ts'
+import { LECTURE_AND_CHAPTER_IDS, LECTURE_IDS, publicLecture } from '../support/lectures.ts'
 import { publicText } from '../support/scenarios.ts'
 import { lecture } from './locators/presenting.ts'
+import { study } from './locators/study.ts'
 import { findCollisions } from './support/findCollisions.ts'
 import { findUnreadableActivity } from './support/findUnreadableActivity.ts'
 import { enterPresenterMode, expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
@@ -52,6 +54,14 @@ async function walkKeySteps(page: Page, mode: string): Promise<string[]> {
 const scenarioOf = (route: string) => JSON.parse(publicText(route.split('/')[1]))
 const routes = labContents.flatMap(({ places }) => places)
 
+const mainRoutes = COURSE_TOPICS.flatMap(({ lab, lessons }) => lessons.map((name) => `${lab}/${name}`))
+/**
+ * A phone and presenter mode leave the least space, so every lesson is checked there. A topic's main lessons are also
+ * checked on a laptop and in a lecture hall. With `LAYOUT=all`, every lesson is.
+ */
+const isCheckedEverywhere = (route: string) =>
+  process.env.LAYOUT === 'all' || mainRoutes.includes(route) || route in KNOWN_SHIFTS
+
 const presenterMode = (page: Page) => page.locator('[data-mode="presenter"]')
 
 /** Opens a lesson. The app stays loaded, so the previous lesson shows until the window title changes. */
@@ -62,24 +72,30 @@ async function openLesson(page: Page, route: string, mode: 'key-steps' | 'all-me
   if (mode === 'key-steps') await expect(page.locator('[data-pace]:not([data-pace="keySteps"])')).toHaveCount(0)
 }
 
+async function setPresenterMode(page: Page, isOn: boolean): Promise<void> {
+  if ((await presenterMode(page).count()) > 0 === isOn) return
+  if (isOn) return enterPresenterMode(page)
+  await page.keyboard.press('Escape')
+  await expect(presenterMode(page)).toHaveCount(0)
+}
+
 /** Opens the lesson during a presentation, as a lecture does. A challenge then keeps its goal panel closed. */
 async function findShiftsInLectureHall(page: Page, route: string): Promise<string[]> {
+  await page.setViewportSize(LECTURE_HALL)
+  await setPresenterMode(page, true)
   await openLesson(page, route, 'all-messages')
   return page.evaluate(findLayoutShifts, { steps: SINGLE_STEPS, smallest: 27 })
 }
 
-/** Starts and ends in presenter mode. */
 async function findCollisionsInKeySteps(page: Page, route: string): Promise<string[]> {
-  await page.keyboard.press('Escape')
-  await expect(presenterMode(page)).toHaveCount(0)
-  await page.setViewportSize(LAPTOP)
-  await openLesson(page, route, 'key-steps')
-  const onLaptop = await walkKeySteps(page, 'laptop')
+  await setPresenterMode(page, false)
   await page.setViewportSize(PHONE)
-  const onPhone = await walkKeySteps(page, 'phone')
+  await openLesson(page, route, 'key-steps')
+  const found = await walkKeySteps(page, 'phone')
   await page.setViewportSize(LAPTOP)
-  await enterPresenterMode(page)
-  return [...onLaptop, ...onPhone, ...(await walkKeySteps(page, 'presenter'))]
+  if (isCheckedEverywhere(route)) found.push(...(await walkKeySteps(page, 'laptop')))
+  await setPresenterMode(page, true)
+  return [...found, ...(await walkKeySteps(page, 'presenter'))]
 }
 
 test.describe(() => {
@@ -87,23 +103,24 @@ test.describe(() => {
 
   for (const route of routes) {
     test(`nothing collides or shifts in the key steps of ${route}`, async ({ page }) => {
-      await page.setViewportSize(LECTURE_HALL)
-      if ((await presenterMode(page).count()) === 0) {
-        await openLesson(page, routes[0], 'all-messages')
-        await enterPresenterMode(page)
-      }
+      if (page.url() === 'about:blank') await openLesson(page, routes[0], 'all-messages')
+      const { beats } = scenarioOf(route)
       const found = await withoutPainting(page, async () => [
-        ...(await findShiftsInLectureHall(page, route)),
-        ...(scenarioOf(route).beats ? await findCollisionsInKeySteps(page, route) : []),
+        ...(isCheckedEverywhere(route) || !beats ? await findShiftsInLectureHall(page, route) : []),
+        ...(beats ? await findCollisionsInKeySteps(page, route) : []),
       ])
       expect(found).toEqual((KNOWN_SHIFTS[route] ?? []).map((shift) => expect.stringContaining(shift)))
     })
   }
 })
 
-// A lecture is shown on a projector in class, and students go through it again on their phones.
-for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: PHONE })) {
-  for (const id of LECTURE_IDS) {
+// Lectures and chapters are shown on a projector in class, and students go through a lecture again on their phones.
+// chapters.spec.ts studies each chapter on a phone.
+for (const [device, viewport, ids] of [
+  ['projector', PROJECTOR, LECTURE_AND_CHAPTER_IDS],
+  ['phone', PHONE, LECTURE_IDS],
+] as const) {
+  for (const id of ids) {
     test(`on a ${device}, one key shows every screen of ${id}, and nothing collides`, async ({ page }) => {
       const file = await publicLecture(id)
       await page.setViewportSize(viewport)
@@ -112,22 +129,31 @@ for (const [device, viewport] of Object.entries({ projector: PROJECTOR, phone: P
       const found: string[] = []
       const findShifts = createQuestionShiftFinder(page)
       await withoutPainting(page, async () => {
-        for (const [number, { section, stop, keyStep }] of listLectureScreens(file).entries()) {
-          const { title, stops } = file.sections[section]
-          const shown = stops[stop]?.beats[keyStep]
+        for (const [number, screen] of listLectureScreens(file).entries()) {
+          const { title, stops } = file.sections[screen.section]
+          const stop = stops[screen.stop]
+          const shown = stop?.beats[screen.keyStep]
+          const where = `screen ${number + 1}`
           // The previous screen stays until this one has loaded.
-          await expectScreen(page, shown ? headlinePattern(shown.claim) : title)
-          if (device === 'projector') {
-            await expect(lecture.topicLine(page)).toContainText(shown ? `${title} · ${stops[stop].title}` : file.title)
-            if (stops[stop]?.kind === 'text' && shown.question)
-              await expect(page.getByText(shown.question)).toBeVisible()
-          }
+          if (stop?.practice)
+            await expect(page.locator(`[data-problem^="${stop.practice}/"] svg`).first()).toBeVisible()
+          else await expectScreen(page, shown ? headlinePattern(shown.claim) : title)
           await expect(page.locator('main[inert], [aria-busy=true]')).toHaveCount(0)
           await waitUntilReady(page)
-          found.push(...(await findCollisions(page, `screen ${number + 1}`)))
-          if (device === 'projector') found.push(...(await findUnreadableActivity(page, `screen ${number + 1}`)))
-          if (device === 'projector') found.push(...(await findShifts(stops[stop], keyStep)))
-          await pressToNextScreen(page, file, { section, stop, keyStep })
+          // A chapter's practice problem and live system look different in each run, so only their text size is checked.
+          const isRandom = !LECTURE_IDS.includes(id) && (stop?.practice || isLiveSystemPage(stop?.page))
+          const collisions = await findCollisions(page, where)
+          found.push(...collisions.filter((problem) => !isRandom || problem.includes(': words of')))
+          if (device === 'projector') {
+            if (!isRandom)
+              await expect(lecture.topicLine(page)).toContainText(shown ? `${title} · ${stop.title}` : file.title)
+            if (stop?.kind === 'text' && shown.question) await expect(page.getByText(shown.question)).toBeVisible()
+            found.push(...(await findUnreadableActivity(page, where)), ...(await findShifts(stop, screen.keyStep)))
+            const needsControls = shown?.task && !isRandom && (stop.page || shown.show?.controls)
+            if (needsControls && !(await study.pageControls(page).count()))
+              found.push(`${where}: the task has no controls`)
+          }
+          await pressToNextScreen(page, file, screen)
         }
       })
       await expect(lecture.endNote(page)).toBeVisible()

@@ -23,7 +23,7 @@ async function visitThenGoOffline(page: Page) {
   await page.context().setOffline(true)
 }
 
-test('after one visit, the parts that load on demand work without a network', async ({ page, context }) => {
+test('after one visit, the whole app works without a network', async ({ page, context }, testInfo) => {
   await visitThenGoOffline(page)
 
   await test.step('user-defined functions run, although their interpreter was never used before', async () => {
@@ -38,28 +38,8 @@ test('after one visit, the parts that load on demand work without a network', as
     await expect(page.locator('[data-work]')).toHaveAttribute('data-work', 'done')
   })
 
-  await test.step('the app reloads', async () => {
-    await page.reload()
-    await waitUntilReady(page)
-  })
-
-  await test.step('a run can be saved as one HTML file offline, after it has been saved once online', async () => {
-    await open(page, '#/chord/chord-join-50')
-    await common.shareMenu(page).click()
-    await exporting.openItem(page).click()
-    for (const isOffline of [false, true]) {
-      await context.setOffline(isOffline)
-      const download = page.waitForEvent('download')
-      await exporting.htmlFile(page).click()
-      await download
-    }
-  })
-})
-
-test('after one visit, lessons, lectures and chapters work without a network', async ({ page }, testInfo) => {
-  await visitThenGoOffline(page)
-
   await test.step('the app loads and steps', async () => {
+    await open(page, '#/chord/chord-join-50')
     await page.reload()
     await waitUntilReady(page)
     await pressTo(page, 'ArrowRight', 1)
@@ -94,6 +74,18 @@ test('after one visit, lessons, lectures and chapters work without a network', a
       await page.keyboard.press('ArrowRight')
     }
     await expect(page.locator('#picture > svg')).toBeVisible()
+  })
+
+  await test.step('a run can be saved as one HTML file offline, after it has been saved once online', async () => {
+    await open(page, '#/chord/chord-join-50')
+    await common.shareMenu(page).click()
+    await exporting.openItem(page).click()
+    for (const isOffline of [false, true]) {
+      await context.setOffline(isOffline)
+      const download = page.waitForEvent('download')
+      await exporting.htmlFile(page).click()
+      await download
+    }
   })
 })
 

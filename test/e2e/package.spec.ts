@@ -244,7 +244,7 @@ test('installed from a Git URL, the README’s commands run a scenario and serve
   const [clone, project] = ['clone', 'project'].map((name) => join(folder, name))
   const isSource = (path) => !/^(\.git|node_modules|lib|test-results)$/.test(relative(root, path))
   cpSync(root, clone, { recursive: true, filter: isSource })
-  type('git init -q && git add -A', clone)
+  type('git init -q && git config core.compression 0 && git add -A', clone)
   if (!process.env.REBUILD_SITE) type('git add -f dist', clone)
   type('git -c user.name=Test -c user.email=test@example.org commit -qm Test', clone)
   mkdirSync(project)

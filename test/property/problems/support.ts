@@ -62,7 +62,7 @@ export function testProblemType<Given>(
   }
   it(`${typeId} agrees with a direct computation for 2 seeds`, () => checkSeeds(2))
   it(`${typeId} agrees with a direct computation for many seeds`, { tags: ['slow'], timeout: 900_000 }, () =>
-    checkSeeds(inputCount(1000)),
+    checkSeeds(inputCount(500)),
   )
 }
 
