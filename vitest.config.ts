@@ -1,15 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { defineConfig, mergeConfig } from 'vitest/config'
-import { rewordPlugin } from './test/reword/plugin.ts'
 import { fastExportsPlugin } from './test/support/fastExportsPlugin.ts'
 import viteConfig from './vite.config.ts'
-
-const setupFiles = ['test/support/vitest-setup.ts', ...(process.env.REWORD === '1' ? ['test/reword/setup.ts'] : [])]
-
-// Snapshots are ignored in this mode, so an update would delete them as obsolete.
-if (process.env.REWORD === '1' && process.argv.some((argument) => /^(-u|--update)/.test(argument))) {
-  throw new Error('Do not update snapshots with REWORD=1.')
-}
 
 /** Returns the patterns of a project's test files. `scripts/run-tests.mjs` lists the files of its tier and slice. */
 function includeFiles(suffix: string): string[] {
@@ -21,7 +13,7 @@ function includeFiles(suffix: string): string[] {
 export default mergeConfig(
   viteConfig,
   defineConfig({
-    plugins: [rewordPlugin(), fastExportsPlugin()],
+    plugins: [fastExportsPlugin()],
     test: {
       // Generous, so that only a test that hangs is stopped, even on a slow machine.
       testTimeout: 300_000,
@@ -43,10 +35,8 @@ export default mergeConfig(
             // Loading the modules takes seconds, so the files share them. `resetSharedState.ts` runs before each file.
             isolate: false,
             include: includeFiles('.test.ts'),
-            // The manual quotes the product's real wording.
-            exclude: process.env.REWORD === '1' ? ['test/docs/**'] : [],
             globalSetup: ['test/support/vitest-build-cli.ts'],
-            setupFiles: [...setupFiles, 'test/support/loadApp.ts', 'test/support/resetSharedState.ts'],
+            setupFiles: ['test/support/vitest-setup.ts', 'test/support/loadApp.ts', 'test/support/resetSharedState.ts'],
           },
         },
         {
@@ -57,7 +47,7 @@ export default mergeConfig(
             // Each file gets a new window and new modules, without the cost of a new process.
             pool: 'vmForks',
             include: includeFiles('.test.tsx'),
-            setupFiles: [...setupFiles, 'test/support/vitest-setup-dom.ts'],
+            setupFiles: ['test/support/vitest-setup.ts', 'test/support/vitest-setup-dom.ts'],
           },
         },
       ],

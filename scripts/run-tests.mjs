@@ -3,7 +3,6 @@
 //   run-tests.mjs quick              npm test
 //   run-tests.mjs ci [--slice K/N]   .ci/run, after npm test; the summary counts both
 //   run-tests.mjs all [--slice K/N]  npm run verify
-//   run-tests.mjs reword             npm run test:reword
 //
 // This file loads before anything is installed, so it uses built-in modules only.
 
@@ -106,7 +105,6 @@ const TIERS = {
   quick: runQuickTier,
   ci: runCiTier,
   all: runAllTests,
-  reword: async () => [await runStage('the reworded unit tests', () => vitest((files) => files, [], { REWORD: '1' }))],
 }
 
 const [tier = 'quick', ...options] = process.argv.slice(2)

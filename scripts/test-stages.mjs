@@ -105,9 +105,8 @@ export async function build() {
  * Runs the unit tests in the selected files.
  * @param {TestSelector} select
  * @param {string[]} args
- * @param {Record<string, string>} env
  */
-export function vitest(select, args = [], env = {}) {
+export function vitest(select, args = []) {
   const files = readdirSync(join(root, 'test'), { recursive: true, encoding: 'utf8' })
     .filter((file) => /\.test\.tsx?$/.test(file))
     .map((file) => file.replaceAll('\\', '/'))
@@ -116,7 +115,7 @@ export function vitest(select, args = [], env = {}) {
   // The list is too long for a command line on Windows.
   writeFileSync(list, JSON.stringify(select(files.map((file) => ({ file }))).map(({ file }) => `test/${file}`)))
   // Node.js parses extra certificates whenever a test starts a process, although no test uses the network.
-  const variables = { ...env, TEST_LIST_FILE: list, TEST_REPORT_FILE: report, NODE_EXTRA_CA_CERTS: '' }
+  const variables = { TEST_LIST_FILE: list, TEST_REPORT_FILE: report, NODE_EXTRA_CA_CERTS: '' }
   return runAndCount(
     report,
     () => runTool('vitest/vitest.mjs', ['run', ...args, '--reporter=./scripts/vitest-reporter.mjs'], variables),

@@ -46,11 +46,6 @@ describe('the page owns the modes', () => {
     const figures = labFiles.filter((path) => /^src\/labs\/(?!experiments)\w+\/(components|diagrams)\//.test(path))
     expect(findLines(figures, /@media.*\(--/)).toEqual([])
   })
-
-  test('at most 30 lines in the labs calculate with a zoom', () => {
-    const lines = findLines(labFiles, /[*/] [\w.]*zoom\b|zoom [*/]|scale\(.*zoom|const \w*zoom = /i)
-    expect(lines.length, lines.join('\n')).toBeLessThanOrEqual(30)
-  })
 })
 
 const SCENE_BUILDERS = {
@@ -114,9 +109,8 @@ describe('figures never read English', () => {
     const toggles = (await findLabById(scenario.lab).load()).listToggles?.(scenario) ?? []
     const isHdfs = toggles.some(({ name }) => name === 'namenode')
     const build = SCENE_BUILDERS[isHdfs ? 'hdfs' : scenario.lab]
-    const listScenes = async (beats) =>
-      (await listSceneInputs({ ...scenario, beats }, toggles)).map((input) => formatScene(build(input)))
+    const listScenes = (shown) => listSceneInputs(shown, toggles).map((input) => formatScene(build(input)))
     const reworded = scenario.beats.map((keyStep) => ({ ...keyStep, claim: 'Anderer Text.', label: 'Anders' }))
-    expect(await listScenes(reworded)).toEqual(await listScenes(scenario.beats))
+    expect(listScenes({ ...scenario, beats: reworded })).toEqual(listScenes(scenario))
   })
 })

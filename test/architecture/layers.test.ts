@@ -88,13 +88,6 @@ describe('the files in src', () => {
     expect(sources.flatMap(({ path, escapes }) => escapes.map((bypass) => `${path}: ${bypass}`))).toEqual([])
   })
 
-  test('no lab casts a config or a frame, because its typedRun.ts provides them with their types', () => {
-    const casts = sources
-      .filter(({ path }) => layerOf(path) === 'labs')
-      .flatMap(({ path, castNames }) => castNames.map((name) => `${path}: ${name}`))
-    expect(casts.filter((cast) => /: (config|frame)$/.test(cast))).toEqual([])
-  })
-
   test('only one file writes to the browser’s storage, so a full storage is always reported', () => {
     const writers = sources.filter(({ path }) => /\.setItem\(|createJSONStorage/.test(readFileSync(path, 'utf8')))
     // `EncryptedStorage` is itself a storage, which passes a refusal on to `browserStorage.ts`.
@@ -106,19 +99,6 @@ describe('the files in src', () => {
 
   test('no file subscribes to a store when it is imported', () => {
     expect(sources.filter(({ subscribesOnImport }) => subscribesOnImport).map(({ path }) => path)).toEqual([])
-  })
-
-  test('no exported name is declared in two files', () => {
-    const pathsByName = new Map<string, string[]>()
-    for (const { path, exportedNames } of sources) {
-      for (const name of exportedNames) pathsByName.set(name, [...(pathsByName.get(name) ?? []), path])
-    }
-    expect([...pathsByName].filter(([, paths]) => paths.length > 1)).toEqual([])
-  })
-
-  test('no index file consists only of re-exports', () => {
-    const barrels = sources.filter(({ path, onlyReExports }) => /\/index\.tsx?$/.test(path) && onlyReExports)
-    expect(barrels.map(({ path }) => path)).toEqual([])
   })
 })
 
@@ -224,11 +204,6 @@ describe('the rules themselves', () => {
     ])
   })
 
-  test('casts of variables and fields are detected, but not `as const` or words in comments', () => {
-    const text = `f(config as A, run?.frame as B, (a.b.config) as C, [config] as const) // state as D`
-    expect(readSource('src/labs/a.ts', text).castNames).toEqual(['config', 'frame', 'config'])
-  })
-
   test('bypasses of the type checker are detected', () => {
     const text = `const a: any = 1 as any\nlet b: any[]\n// @ts-expect-error\nb = 1 // any\n/* @ts-ignore */`
     const { escapes } = readSource('src/engine/a.ts', text)
@@ -244,26 +219,6 @@ describe('the rules themselves', () => {
     ['class A { start() { store.subscribe(f) } }', false],
   ])('`%s` counts as a subscription on import: %s', (text, expected) => {
     expect(readSource('src/store/a.ts', text).subscribesOnImport).toBe(expected)
-  })
-
-  test('every form of named export is detected, except re-exports', () => {
-    const text = `
-      import { x } from './x.ts'
-      export const a = 1, { b, y: [c = 1], ...d } = x
-      export async function e(parameter) {}
-      export class F {}
-      export interface G {}
-      export type F = G
-      const local = 1
-      export { local as h, x }
-      export { z } from './z.ts'
-      export default local`
-    expect(readSource('src/ui/a.ts', text).exportedNames).toEqual(['a', 'b', 'c', 'd', 'e', 'F', 'G', 'h'])
-  })
-
-  test('a file that only re-exports is distinguished from a file with its own code', () => {
-    expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport { b } from './b.ts'`).onlyReExports).toBe(true)
-    expect(readSource('src/ui/index.ts', `export * from './a.ts'\nexport const c = 1`).onlyReExports).toBe(false)
   })
 })
 

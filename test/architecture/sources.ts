@@ -24,11 +24,6 @@ export interface Source {
   escapes: string[]
   /** The fields that hold narration, such as `says` in `{ says: ['Node 58 crashes'] }`. */
   narrationFields: string[]
-  /** The variables and fields that are cast with `as`, such as `config` in `scenario.config as ChordConfig`. */
-  castNames: string[]
-  onlyReExports: boolean
-  /** The names that the file declares and exports, without its default export and its re-exports. */
-  exportedNames: string[]
   /** Whether importing the file calls a `subscribe` method. */
   subscribesOnImport: boolean
 }
@@ -53,11 +48,6 @@ function nodesIn(value: unknown, isOpaque?: (node: Node) => boolean, found: Node
 }
 
 const nameOf = (node: unknown) => (isNode(node) && node.type === 'Identifier' ? String(node.name) : undefined)
-
-/** Returns the name at the end of an expression such as `a` or `(a?.b)`. */
-function lastNameIn(node: unknown): string | undefined {
-  return isNode(node) ? (nameOf(node) ?? lastNameIn(node.property ?? node.expression)) : undefined
-}
 
 const literalOf = (node: unknown) =>
   isNode(node) && node.type === 'Literal' && typeof node.value === 'string' ? node.value : undefined
@@ -137,28 +127,6 @@ const isFunction = ({ type }: Node) => /^(Arrow)?Function(Declaration|Expression
 const isSubscription = ({ type, callee }: Node) =>
   type === 'CallExpression' && isNode(callee) && nameOf(callee.property) === 'subscribe'
 
-/** Returns the names that a declaration or a destructuring pattern binds. */
-function boundNames(node: unknown): string[] {
-  if (Array.isArray(node)) return node.flatMap(boundNames)
-  if (!isNode(node)) return []
-  if (node.type === 'Identifier') return [String(node.name)]
-  const { id, declarations, properties, elements, value, left, argument } = node
-  return boundNames(id ?? declarations ?? properties ?? elements ?? value ?? left ?? argument)
-}
-
-function exportedNamesIn(body: Node[]): string[] {
-  const exports = body.filter(({ type, source }) => type === 'ExportNamedDeclaration' && source === null)
-  const imported = body
-    .filter(({ type }) => type === 'ImportDeclaration')
-    .flatMap(({ specifiers }) => (specifiers as Node[]).map(({ local }) => nameOf(local)))
-  const listed = exports
-    .flatMap(({ specifiers }) => specifiers as Node[])
-    .filter(({ local }) => !imported.includes(nameOf(local)))
-  return [...new Set(boundNames([exports.map((node) => node.declaration), listed.map((node) => node.exported)]))]
-}
-
-const reExports = new Set(['ExportAllDeclaration', 'ImportDeclaration'])
-
 export function readSource(path: string, text: string): Source {
   const { program, comments, errors } = parseSync(path, text)
   if (errors.length > 0) throw new Error(`${path}: ${errors[0]?.message}`)
@@ -169,9 +137,6 @@ export function readSource(path: string, text: string): Source {
     impurities: [],
     escapes: [],
     narrationFields: [],
-    castNames: [],
-    onlyReExports: false,
-    exportedNames: exportedNamesIn(body),
     subscribesOnImport: nodesIn(body, isFunction).some(isSubscription),
   }
   for (const node of nodesIn(program)) {
@@ -190,18 +155,11 @@ export function readSource(path: string, text: string): Source {
     if (node.type === 'TSAnyKeyword') source.escapes.push('any')
     // `Object(x)` has the type `any`.
     if (node.type === 'CallExpression' && (node.callee as Node).name === 'Object') source.escapes.push('Object(…)')
-    const castName = node.type === 'TSAsExpression' && lastNameIn(node.expression)
-    if (castName) source.castNames.push(castName)
   }
   for (const { value } of comments) {
     const directive = /^\s*(@ts-(?:ignore|expect-error|nocheck))/.exec(value)?.[1]
     if (directive) source.escapes.push(directive)
   }
-  source.onlyReExports =
-    body.length > 0 &&
-    body.every(
-      (node) => reExports.has(node.type) || (node.type === 'ExportNamedDeclaration' && node.declaration === null),
-    )
   return source
 }
 

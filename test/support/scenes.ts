@@ -1,14 +1,16 @@
-import { expect, vi } from 'vitest'
 import { Frame } from '../../src/engine/record/frame.ts'
 import { Recording } from '../../src/engine/record/recording.ts'
 import type { Scenario } from '../../src/engine/scenario/scenario.ts'
+import { getLoadedProtocol } from '../../src/narration/registry.ts'
 import { getDisplayedStepDetails } from '../../src/scene/frameFocus.ts'
 import type { SceneInput } from '../../src/scene/sceneInput.ts'
 import { rewindRunToShowMessageInFlight } from '../../src/store/player/keyStepDisplay.ts'
 import { keyStepsOfRun } from '../../src/store/player/keySteps.ts'
 import { describeRunForScene } from '../../src/store/player/sceneOfRun.ts'
-import { createSessionStore } from '../../src/store/session/session.ts'
+import { BranchTree } from '../../src/store/session/branchTree.ts'
+import type { LoadedRun } from '../../src/store/session/openRun.ts'
 import type { FigureToggle } from '../../src/ui/stage/figureViews.tsx'
+import { recorded } from './scenarios.ts'
 
 /** The stage on a laptop, on a phone, and on a full HD projector. */
 export const AREAS = {
@@ -18,15 +20,26 @@ export const AREAS = {
 }
 
 /** Returns the input of the scene at each key step of a scenario. */
-export async function listSceneInputs(
+export function listSceneInputs(
   scenario: Scenario,
   toggleOptions: readonly FigureToggle[],
   area = AREAS.desktop,
-): Promise<SceneInput<never, never>[]> {
-  const session = createSessionStore()
-  await session.getState().open(scenario, { builtIn: undefined })
-  await vi.waitFor(() => expect(session.getState().opened.isRecording).toBe(false), { timeout: 60_000, interval: 2 })
-  const { opened } = session.getState()
+): SceneInput<never, never>[] {
+  const protocol = getLoadedProtocol(scenario.lab)
+  const recording = recorded(protocol, scenario)
+  const opened: LoadedRun = {
+    source: { builtIn: undefined },
+    protocol,
+    scenario,
+    tree: BranchTree.of(protocol, scenario),
+    branch: 0,
+    cursor: 0,
+    listing: protocol.listing(scenario),
+    recording,
+    length: recording.length,
+    isRecording: false,
+    frame: recording.frame(0),
+  }
   const defaults = Object.fromEntries(toggleOptions.map(({ name, on }) => [name, on]))
   return keyStepsOfRun(opened).map(({ step, definition }) => {
     const atStep = { ...opened, cursor: step, frame: opened.recording.frame(step) }

@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { build } from 'vite'
 import type { TestProject } from 'vitest/node'
-import { rewordPlugin } from '../reword/plugin.ts'
 
 declare module 'vitest' {
   interface ProvidedContext {
@@ -26,7 +25,6 @@ export default async function setup(project: TestProject): Promise<(() => void) 
     if (process.env.IS_LIBRARY_BUILT === '1') return cpSync('lib', join(folder, 'lib'), { recursive: true })
     await build({
       configFile: 'vite.lib.config.ts',
-      plugins: [rewordPlugin()],
       logLevel: 'error',
       build: { outDir: join(folder, 'lib') },
     })

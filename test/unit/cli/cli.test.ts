@@ -9,7 +9,6 @@ import { describe, expect, inject, test } from 'vitest'
 import { simulate } from '../../../src/engine/run/simulation.ts'
 import { narratedChordProtocol } from '../../../src/narration/chord/protocol.ts'
 import { findPseudocodeLine } from '../../../src/narration/stepSentence.ts'
-import { removeAccents } from '../../reword/removeAccents.ts'
 import { chordDocument, publicFile, publicScenario, publicText } from '../../support/scenarios.ts'
 
 const root = fileURLToPath(new URL('../../..', import.meta.url))
@@ -287,7 +286,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
   test('--help and --version print to standard output', () => {
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
     expect(cli(['--version'])).toMatchObject({ status: 0, stdout: `${version}\n`, stderr: '' })
-    expect(removeAccents(cli(['--help']).stdout)).toContain('linearizable FILE')
+    expect(cli(['--help']).stdout).toContain('linearizable FILE')
     expect(cli(['wordcount', '--help']).stdout).toContain('--split-bytes 67108864')
     expect(cli(['experiment', 'chord/churn', '--help']).stdout).toContain('--stabilizeMin_s')
   })
@@ -296,7 +295,7 @@ describe('the command line (docs/command-line.md)', { timeout: 0 }, () => {
     for (const args of [[], ['run'], ['run', join50, 'more']]) {
       const { status, stdout, stderr } = cli(args, '', {}, SOURCES)
       expect([status, stdout]).toEqual([2, ''])
-      expect(removeAccents(stderr)).toMatch(/npm run -s cli -- (VERB|run) FILE\b/m)
+      expect(stderr).toMatch(/npm run -s cli -- (VERB|run) FILE\b/m)
     }
   })
 

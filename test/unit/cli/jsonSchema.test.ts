@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { scenarioJsonSchema } from '../../../src/loading/jsonSchema.ts'
 import { scenarioFormats } from '../../../src/narration/registry.ts'
-import { removeAccents } from '../../reword/removeAccents.ts'
 import { accepts, type JsonSchema } from '../../support/jsonSchema.ts'
 import { chordDocument, type Document, publicScenarioNames, publicText } from '../../support/scenarios.ts'
 
@@ -18,8 +17,7 @@ function* subschemas(value: unknown, path = ''): Generator<[string, JsonSchema]>
 
 describe('public/scenario.schema.json', () => {
   test('equals the output of `npm run schema`', () => {
-    const parse = (text: string) => JSON.parse(removeAccents(text))
-    expect(parse(readFileSync(file, 'utf8'))).toEqual(parse(JSON.stringify(schema)))
+    expect(JSON.parse(readFileSync(file, 'utf8'))).toEqual(JSON.parse(JSON.stringify(schema)))
   })
 
   test('is a draft 2020-12 schema with one branch per lab', () => {

@@ -9,7 +9,6 @@ import {
 import { LECTURE_LIMITS } from '../../../src/engine/lecture/lectureSchema.ts'
 import { lectureJsonSchema } from '../../../src/loading/jsonSchema.ts'
 import { readLecture } from '../../../src/loading/readLecture.ts'
-import { removeAccents } from '../../reword/removeAccents.ts'
 import { accepts } from '../../support/jsonSchema.ts'
 import { chordDocument, publicText } from '../../support/scenarios.ts'
 
@@ -96,7 +95,7 @@ describe('public/lecture.schema.json', () => {
   const publicJson = (name) => JSON.parse(readFileSync(new URL(`../../../public/${name}`, import.meta.url), 'utf8'))
 
   test('equals the output of `npm run schema`', () => {
-    const expected = removeAccents(JSON.stringify(lectureJsonSchema()))
+    const expected = JSON.stringify(lectureJsonSchema())
     expect(publicJson('lecture.schema.json')).toEqual(JSON.parse(expected))
   })
 

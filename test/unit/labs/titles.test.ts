@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { loadLabsWithContents } from '../../../src/app/shell/labLoaders.ts'
 import { CHORD_VARIANTS_PAGE_SCENARIOS } from '../../../src/labs/chord/pages/variants/presets.ts'
 import { LABS } from '../../../src/labs/registry.ts'
-import { removeAccents } from '../../reword/removeAccents.ts'
 
 /** Returns the title in a built-in scenario's file, which is also the title of the run's page. */
 function titleInFile(name: string): string {
@@ -16,13 +15,13 @@ const listed = contents.flatMap(({ scenarios }) => scenarios)
 
 describe('a scenario has the same title everywhere', () => {
   test.each(listed)('the picker uses the title in the file of $name', ({ name, title }) => {
-    expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
+    expect(title).toBe(titleInFile(name))
   })
 
   test.each([...CHORD_VARIANTS_PAGE_SCENARIOS])(
     'the variants page uses the title in the file of $name',
     ({ name, title }) => {
-      expect(removeAccents(title)).toBe(removeAccents(titleInFile(name)))
+      expect(title).toBe(titleInFile(name))
     },
   )
 

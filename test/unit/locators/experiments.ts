@@ -2,10 +2,7 @@
 import { screen } from '@testing-library/react'
 import { formatParameterName } from '../../../src/labs/experiments/model/text.ts'
 
-/** `REWORD=1` puts accents on the vowels of all labels. */
-const withoutAccents = (text: string) => text.normalize('NFD').replace(/\p{Diacritic}/gu, '')
-const named = (label: string) => ({ name: (name: string) => withoutAccents(name) === withoutAccents(label) })
-const button = (label: string) => screen.getByRole('button', named(label))
+const button = (label: string) => screen.getByRole('button', { name: label })
 
 export const experimentPage = {
   field: (parameter: string) => screen.getByLabelText(formatParameterName(parameter)),
@@ -17,11 +14,11 @@ export const experimentPage = {
   clearResults: () => button('Clear results'),
   experiment: ({ title }: { title: string }) => button(title),
   work: () => document.querySelector('[data-work]') as HTMLElement,
-  result: () => screen.getByRole('region', named('Result')),
+  result: () => screen.getByRole('region', { name: 'Result' }),
   /** Null while there are no results. */
-  resultList: () => screen.queryByRole('region', named('Results')),
-  compareWith: (entryTitle: string) => screen.getByRole('checkbox', named(`Compare with ${entryTitle}`)),
-  chartProbe: (title: string) => screen.getByRole('slider', named(`Values of ${title}`)),
+  resultList: () => screen.queryByRole('region', { name: 'Results' }),
+  compareWith: (entryTitle: string) => screen.getByRole('checkbox', { name: `Compare with ${entryTitle}` }),
+  chartProbe: (title: string) => screen.getByRole('slider', { name: `Values of ${title}` }),
   downloadChart: (title: string) => button(`Download ${title} as SVG`),
-  tableViewToggle: () => screen.getByRole('checkbox', named('Table view')),
+  tableViewToggle: () => screen.getByRole('checkbox', { name: 'Table view' }),
 }

@@ -1,12 +1,11 @@
 // Component tests find the controls of the page through this file, so a changed label is corrected in one place.
 import { screen } from '@testing-library/react'
-import { removeAccents } from '../../reword/removeAccents.ts'
 
 const byRole =
   <Found extends HTMLElement>(role: string, name: string | RegExp) =>
   () =>
     screen.getByRole<Found>(role, {
-      name: (found) => (typeof name === 'string' ? removeAccents(found) === name : name.test(removeAccents(found))),
+      name,
     })
 
 const button = (name: string | RegExp) => byRole('button', name)

@@ -1,7 +1,6 @@
 import { expect, test } from 'vitest'
 import { parsePseudocodeCondition } from '../../../src/features/predict/questionGenerators.ts'
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
-import { removeAccents } from '../../reword/removeAccents.ts'
 import { publicScenario, publicScenarioNames } from '../../support/scenarios.ts'
 
 test.each([
@@ -20,7 +19,7 @@ test('the lines of the listings keep the keywords that quiz questions depend on'
     if (scenario.lab === 'custom') continue
     const listing = getLoadedProtocol(scenario.lab).listing(scenario)
     for (const { id, text } of listing.flatMap(({ lines }) => lines)) {
-      const keyword = parsePseudocodeCondition(removeAccents(text))?.keyword
+      const keyword = parsePseudocodeCondition(text)?.keyword
       if (keyword === undefined) continue
       const ids = found[`${scenario.lab}.${keyword}`] ?? new Set()
       found[`${scenario.lab}.${keyword}`] = ids.add(id)

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import { findRingNodeAtPoint, layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import { computeRingViewport } from '../../../../src/labs/chord/layout/ringViewport.ts'
 import {
@@ -14,22 +13,21 @@ import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance } from '../../../../src/scene/graphics/geometry.ts'
 import { ringPointAtId } from '../../../../src/scene/graphics/ringGeometry.ts'
-import { publicScenario } from '../../../support/scenarios.ts'
+import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 const TOGGLES = { keys: true, ownership: true, pointers: false, route: true, fingers: true, table: false }
 const stage = { width: 1000, height: 560 }
 
 function recordingOf(name: string) {
   const scenario = publicScenario(name)
-  const recorder = new Recorder(getLoadedProtocol('chord'), scenario)
-  recorder.advance(Number.POSITIVE_INFINITY)
+  const recording = recorded(getLoadedProtocol('chord'), scenario)
   const size = 2 ** (scenario.config as { bits: number }).bits
   const layout = { centre: { x: 600, y: 290 }, radius: 230, size, sizes: getRingMarkSizes({ zoom: 1 }) }
   const backgroundAt = (step: number) => {
-    const frame = recorder.recording.frame(step)
+    const frame = recording.frame(step)
     return buildRingSnapshot(frame, getDisplayedStepDetails(frame))
   }
-  return { recording: recorder.recording, layout, ground: backgroundAt }
+  return { recording, layout, ground: backgroundAt }
 }
 
 describe('a ring of 4,096 nodes', () => {

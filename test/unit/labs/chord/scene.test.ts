@@ -12,7 +12,7 @@ test.each([
   ['chord-successor-lists', 1, 'desktop'],
 ])('the scene of %s at key step %i on a %s', async (name, index, area) => {
   const scenario = publicScenario(name)
-  const inputs = await listSceneInputs(scenario, listChordToggles(scenario.config), AREAS[area])
+  const inputs = listSceneInputs(scenario, listChordToggles(scenario.config), AREAS[area])
   const { space, ring, aside, panel, slots, subject, shapes } = buildChordScene(inputs[index])
   const { viewport: _, pointers, nodes, ...marks } = shapes
   const scene = {
@@ -31,7 +31,7 @@ test.each([
 
 async function createSceneBuilder(name: string, index: number) {
   const scenario = publicScenario(name)
-  const input = (await listSceneInputs(scenario, listChordToggles(scenario.config)))[index]
+  const input = listSceneInputs(scenario, listChordToggles(scenario.config))[index]
   return (isQuestion: boolean, keys?: string[]) =>
     buildChordScene({ ...input, keyStep: { ...input.keyStep, isQuestion, subjects: { keys } } })
 }

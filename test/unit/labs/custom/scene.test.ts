@@ -8,7 +8,7 @@ test.each([
   ['custom-two-phase-commit', 2, 'phone'],
   ['custom-gossip', 1, 'desktop'],
 ])('the scene of %s at key step %i on a %s', async (name, index, area) => {
-  const inputs = await listSceneInputs(publicScenario(name), [], AREAS[area])
+  const inputs = listSceneInputs(publicScenario(name), [], AREAS[area])
   const { nodes: _, selectedCard: __, ...scene } = buildCustomProtocolScene(inputs[index])
   await expect(formatScene(scene)).toMatchFileSnapshot(`scenes/${name}-${index}-${area}.txt`)
 })

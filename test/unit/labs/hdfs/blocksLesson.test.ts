@@ -8,7 +8,7 @@ const TOGGLES = ['client', 'files', 'namenode', 'metadata', 'racks', 'highlight'
   (name) => ({ name, label: name, on: true }),
 )
 const lesson = publicScenario('mapreduce-hdfs-blocks')
-const scenes = (await listSceneInputs(lesson, TOGGLES, AREAS.desktop)).map((input) => buildHdfsScene(input))
+const scenes = listSceneInputs(lesson, TOGGLES, AREAS.desktop).map((input) => buildHdfsScene(input))
 const indexOf = (label: string) => lesson.beats.findIndex((keyStep) => keyStep.label === label)
 
 // The checks of a key step cannot read the locations of an open file.

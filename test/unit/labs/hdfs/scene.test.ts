@@ -14,9 +14,7 @@ test.each([
   [2, 'desktop'],
   [2, 'phone'],
 ])('the scene of a write at key step %i on a %s', async (index, area) => {
-  const { space, layout, client, table, hops, hopNumbers, captions, messages } = buildHdfsScene(
-    (await listInputs(area))[index],
-  )
+  const { space, layout, client, table, hops, hopNumbers, captions, messages } = buildHdfsScene(listInputs(area)[index])
   const scene = {
     space,
     layout,
@@ -37,6 +35,6 @@ test.each([
   ['cluster', 'desktop', 'cluster'],
   ['cluster', 'phone', 'racks'],
 ])('with the toggle %s on a %s, the scene is of the kind %s', async (toggle, area, kind) => {
-  const input = (await listInputs(area)).at(-1)
+  const input = listInputs(area).at(-1)
   expect(buildHdfsScene({ ...input, toggles: { ...input.toggles, [toggle]: true } }).kind).toBe(kind)
 })

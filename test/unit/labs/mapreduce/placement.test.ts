@@ -26,7 +26,7 @@ const ownText = createScenarioFromText(
 )
 
 const scenesOf = async (scenario) =>
-  (await listSceneInputs(scenario, listMapReduceToggles(scenario))).map((input) => buildJobScene(input))
+  listSceneInputs(scenario, listMapReduceToggles(scenario)).map((input) => buildJobScene(input))
 
 test.each([
   ['the built-in text', wordCount, ['0 w1', '1 w2', '2 w3', '3 w4']],
@@ -119,7 +119,7 @@ test.each([
   ['placement-replicas', { replication: 2 }, 4],
 ])('the lesson %s with %j ends with %i local reads in its figure', async (name, config, local) => {
   const scenario = publicScenario(`mapreduce-${name}`)
-  const [last] = (await listSceneInputs({ ...scenario, config: { ...scenario.config, ...config } }, [])).slice(-1)
+  const [last] = listSceneInputs({ ...scenario, config: { ...scenario.config, ...config } }, []).slice(-1)
   const { reads } = buildJobScene({ ...last, toggles: { workers: true } }).machines
   expect(reads.map(({ isLocal }) => isLocal).sort()).toEqual([0, 1, 2, 3].map((i) => i >= 4 - local))
 })

@@ -6,7 +6,7 @@ import { AREAS, formatScene, listSceneInputs } from '../../../support/scenes.ts'
 
 const sceneOf = async (name: string, index: number, area: string, toggles = {}, changes = {}) => {
   const scenario = publicScenario(`mapreduce-${name}`)
-  const input = (await listSceneInputs(scenario, listMapReduceToggles(scenario), AREAS[area])).at(index)
+  const input = listSceneInputs(scenario, listMapReduceToggles(scenario), AREAS[area]).at(index)
   return buildJobScene({ ...input, ...changes, toggles: { ...input.toggles, ...toggles } })
 }
 

@@ -1,5 +1,4 @@
 import type { Frame } from '../../../../src/engine/record/frame.ts'
-import { Recorder } from '../../../../src/engine/record/recorder.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
 import type { Step } from '../../../../src/engine/record/step.ts'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
@@ -16,7 +15,7 @@ import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import type { MapReduceConfig } from '../../../../src/protocols/mapreduce/config.ts'
 import type { MapReduceMessage } from '../../../../src/protocols/mapreduce/messages.ts'
 import type { MapReduceState } from '../../../../src/protocols/mapreduce/state.ts'
-import { publicScenario } from '../../../support/scenarios.ts'
+import { publicScenario, recorded } from '../../../support/scenarios.ts'
 
 export interface RecordedJob {
   readonly scenario: Scenario
@@ -24,11 +23,11 @@ export interface RecordedJob {
   readonly recording: Recording<MapReduceState>
 }
 
-const recorded = new Map<string, RecordedJob>()
+const jobsByName = new Map<string, RecordedJob>()
 
 /** Returns a built-in scenario. Its run is recorded when a test first needs the recording. */
 export function runOf(name: string): RecordedJob {
-  let found = recorded.get(name)
+  let found = jobsByName.get(name)
   if (found === undefined) {
     const scenario = publicScenario(name)
     let recording: RecordedJob['recording'] | undefined
@@ -40,15 +39,13 @@ export function runOf(name: string): RecordedJob {
         return recording
       },
     }
-    recorded.set(name, found)
+    jobsByName.set(name, found)
   }
   return found
 }
 
 export function recordJob(scenario: Scenario): RecordedJob {
-  const recorder = new Recorder(getLoadedProtocol(scenario.lab), scenario)
-  recorder.advance(Number.POSITIVE_INFINITY)
-  const recording = recorder.recording as Recording<MapReduceState>
+  const recording = recorded(getLoadedProtocol(scenario.lab), scenario) as Recording<MapReduceState>
   return { scenario, config: scenario.config as MapReduceConfig, recording }
 }
 

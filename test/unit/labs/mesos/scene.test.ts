@@ -5,7 +5,7 @@ import { publicScenario } from '../../../support/scenarios.ts'
 import { AREAS, formatScene, listSceneInputs } from '../../../support/scenes.ts'
 
 async function buildScene(name: string, index: number, toggles = {}, area = AREAS.desktop) {
-  const input = (await listSceneInputs(publicScenario(name), listMesosToggles(0, []), area)).at(index)
+  const input = listSceneInputs(publicScenario(name), listMesosToggles(0, []), area).at(index)
   return buildMesosScene({ ...input, toggles: { ...input.toggles, ...toggles } })
 }
 
@@ -36,7 +36,7 @@ test('the map of a large cluster', async () => {
 
 test('an outcome outlines the nodes of its conclusion', async () => {
   const scenario = { ...publicScenario('mesos-remainder'), beats: undefined }
-  const input = (await listSceneInputs(scenario, listMesosToggles(0, []))).at(-1)
+  const input = listSceneInputs(scenario, listMesosToggles(0, [])).at(-1)
   const { agents, frameworks } = buildMesosScene(input)
   const outlined = [...agents, ...frameworks].filter(({ active }) => active).map(({ name }) => name)
   expect(input.keyStep.isConclusion).toBe(true)

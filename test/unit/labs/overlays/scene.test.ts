@@ -10,7 +10,7 @@ test.each([
   ['kademlia', 2, 'presenter'],
 ])('the scene of a lookup in %s at key step %i on a %s', async (overlay, index, area) => {
   const name = `overlays-${overlay}-lookup`
-  const inputs = await listSceneInputs(publicScenario(name), FIGURE_TOGGLES_BY_DHT[overlay], AREAS[area])
+  const inputs = listSceneInputs(publicScenario(name), FIGURE_TOGGLES_BY_DHT[overlay], AREAS[area])
   const { picture: _, explained: __, ...scene } = buildOverlayScene(inputs[index])
   await expect(formatScene(scene)).toMatchFileSnapshot(`scenes/${name}-${index}-${area}.txt`)
 })

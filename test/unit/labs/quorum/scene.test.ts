@@ -12,7 +12,7 @@ test.each([
   ['quorum-cap-stock', 'phone'],
   ['quorum-merkle', 'presenter'],
 ])('the scene of %s at its last key step on a %s', async (name, area) => {
-  const { space, shapes, aside, highlight } = buildQuorumScene((await listInputs(name, area)).at(-1))
+  const { space, shapes, aside, highlight } = buildQuorumScene(listInputs(name, area).at(-1))
   const { layout: _, cards, replicas, ...marks } = shapes
   const scene = {
     space,
@@ -26,13 +26,13 @@ test.each([
 })
 
 test('a wrong result is explained only if no written key step explains it', async () => {
-  const input = (await listInputs('quorum-stale-read')).at(-1)
+  const input = listInputs('quorum-stale-read').at(-1)
   const toggles = { ...input.toggles, captions: true }
   expect(buildQuorumScene({ ...input, toggles }).aside).toBeUndefined()
   expect(buildQuorumScene({ ...input, toggles, keySteps: undefined }).aside.anomaly.kind).toBe('notLinearizable')
 })
 
 test('the end of an animation keeps the shapes of its frame', async () => {
-  const [input] = await listInputs('quorum-stale-read')
+  const [input] = listInputs('quorum-stale-read')
   expect(buildQuorumScene({ ...input, isAnimating: true }).shapes).toBe(buildQuorumScene(input).shapes)
 })

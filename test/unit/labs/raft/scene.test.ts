@@ -8,7 +8,7 @@ test.each([
   ['raft-figure-8', 2, 'desktop'],
   ['raft-figure-8', 2, 'phone'],
 ])('the scene of %s at key step %i on a %s', async (name, index, area) => {
-  const inputs = await listSceneInputs(publicScenario(name), RAFT_TOGGLES, AREAS[area])
+  const inputs = listSceneInputs(publicScenario(name), RAFT_TOGGLES, AREAS[area])
   const { model: _, ...scene } = buildRaftScene(inputs[index])
   await expect(formatScene(scene)).toMatchFileSnapshot(`scenes/${name}-${index}-${area}.txt`)
 })

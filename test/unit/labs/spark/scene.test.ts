@@ -8,7 +8,7 @@ test.each([
   ['spark-reduce-by-key', 3, 'desktop'],
   ['spark-lazy', 4, 'phone'],
 ])('the scene of %s at key step %i on a %s', async (name, index, area) => {
-  const inputs = await listSceneInputs(publicScenario(name), LINEAGE_TOGGLES, AREAS[area])
+  const inputs = listSceneInputs(publicScenario(name), LINEAGE_TOGGLES, AREAS[area])
   const { space, layout, nodes, arrows, files, messages } = buildSparkScene(inputs[index])
   const slots = layout.slots.map(({ rddId, boxes, file }) => ({ rddId, boxes, file }))
   const scene = { space, slots, nodes, arrows: arrows.map(({ path }) => path), files, messages }

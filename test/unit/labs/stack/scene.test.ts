@@ -4,7 +4,7 @@ import { publicScenario } from '../../../support/scenarios.ts'
 import { AREAS, formatScene, listSceneInputs } from '../../../support/scenes.ts'
 
 test.each(['desktop', 'phone'])('the scene of a word count on a %s', { tags: ['slow'] }, async (area) => {
-  const inputs = await listSceneInputs(publicScenario('stack-word-count'), STACK_VIEW_TOGGLES, AREAS[area])
+  const inputs = listSceneInputs(publicScenario('stack-word-count'), STACK_VIEW_TOGGLES, AREAS[area])
   const { picture, ...scene } = buildStackScene(inputs.at(-1))
   await expect(formatScene({ ...scene, request: picture.request })).toMatchFileSnapshot(`scenes/word-count-${area}.txt`)
 })
