@@ -7,6 +7,8 @@ import { isSiteUpToDate } from './site-sources.mjs'
 
 /** A terminal rewrites one line every second. A log gets a new line for each report, so it gets fewer. */
 const PROGRESS_INTERVAL_MS = process.stderr.isTTY ? 1000 : 10_000
+/** Windows has no signals, and reports Ctrl+C with this exit status. */
+const WINDOWS_INTERRUPTED_STATUS = 0xc000013a
 
 /**
  * A Vite plugin that tells `buildSiteIfChanged` when the page is written.
@@ -43,7 +45,8 @@ export async function buildSiteIfChanged(onPageWritten) {
       onPageWritten()
     })
   const [status, signal] = await once(vite, 'close').finally(() => clearInterval(progress))
-  if (signal !== 'SIGINT')
-    process.stderr.write(status === 0 ? `  Built the site in ${elapsed()}.\n` : '  The build failed.\n')
+  if (signal === 'SIGINT' || status === WINDOWS_INTERRUPTED_STATUS)
+    process.stderr.write('  The build was interrupted, so it will start again next time.\n')
+  else process.stderr.write(status === 0 ? `  Built the site in ${elapsed()}.\n` : '  The build failed.\n')
   return status === 0
 }

@@ -5,9 +5,9 @@ import { install } from './install.mjs'
 if (!install()) process.exit(1)
 const page = Promise.withResolvers()
 const build = buildSiteIfChanged(() => page.resolve(true))
+// A build can also fail after the page is written. The app would then lack Python and the single file.
+void build.then((isBuilt) => isBuilt || process.exit(1))
 if (await Promise.race([page.promise, build])) {
   const { serveBuiltSite } = await import('./serveBuiltSite.ts')
   await serveBuiltSite(build)
-} else {
-  process.exitCode = 1
 }

@@ -57,11 +57,15 @@ async function render(renderer: Renderer, styles: readonly Style[]): Promise<Ren
   return { modules, stillPictures: await renderer.renderStillPictures(), firstScenarios: renderer.FIRST_SCENARIOS }
 }
 
-// The bundle imports the installed packages, which Node.js finds only from inside the project.
-const folder = mkdtempSync(resolve('node_modules/.thumbnails-'))
-try {
-  const styles = await bundleRenderer(folder)
-  parentPort?.postMessage(await render(await import(pathToFileURL(join(folder, 'renderer.mjs')).href), styles))
-} finally {
-  rmSync(folder, { recursive: true })
+async function bundleAndRender(): Promise<RenderedThumbnails> {
+  // The bundle imports the installed packages, which Node.js finds only from inside the project.
+  const folder = mkdtempSync(resolve('node_modules/.thumbnails-'))
+  try {
+    const styles = await bundleRenderer(folder)
+    return await render(await import(pathToFileURL(join(folder, 'renderer.mjs')).href), styles)
+  } finally {
+    rmSync(folder, { recursive: true, maxRetries: 3 })
+  }
 }
+
+parentPort?.postMessage(await bundleAndRender())

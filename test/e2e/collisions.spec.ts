@@ -56,11 +56,10 @@ const routes = labContents.flatMap(({ places }) => places)
 
 const mainRoutes = COURSE_TOPICS.flatMap(({ lab, lessons }) => lessons.map((name) => `${lab}/${name}`))
 /**
- * A phone and presenter mode leave the least space, so every lesson is checked there. A topic's main lessons are also
- * checked on a laptop and in a lecture hall. With `LAYOUT=all`, every lesson is.
+ * A phone and presenter mode leave less space than a laptop, so only a topic's main lessons are also checked for
+ * collisions there. With `LAYOUT=all`, every lesson is.
  */
-const isCheckedEverywhere = (route: string) =>
-  process.env.LAYOUT === 'all' || mainRoutes.includes(route) || route in KNOWN_SHIFTS
+const isCheckedOnLaptop = (route: string) => process.env.LAYOUT === 'all' || mainRoutes.includes(route)
 
 const presenterMode = (page: Page) => page.locator('[data-mode="presenter"]')
 
@@ -93,7 +92,7 @@ async function findCollisionsInKeySteps(page: Page, route: string): Promise<stri
   await openLesson(page, route, 'key-steps')
   const found = await walkKeySteps(page, 'phone')
   await page.setViewportSize(LAPTOP)
-  if (isCheckedEverywhere(route)) found.push(...(await walkKeySteps(page, 'laptop')))
+  if (isCheckedOnLaptop(route)) found.push(...(await walkKeySteps(page, 'laptop')))
   await setPresenterMode(page, true)
   return [...found, ...(await walkKeySteps(page, 'presenter'))]
 }
@@ -106,7 +105,7 @@ test.describe(() => {
       if (page.url() === 'about:blank') await openLesson(page, routes[0], 'all-messages')
       const { beats } = scenarioOf(route)
       const found = await withoutPainting(page, async () => [
-        ...(isCheckedEverywhere(route) || !beats ? await findShiftsInLectureHall(page, route) : []),
+        ...(await findShiftsInLectureHall(page, route)),
         ...(beats ? await findCollisionsInKeySteps(page, route) : []),
       ])
       expect(found).toEqual((KNOWN_SHIFTS[route] ?? []).map((shift) => expect.stringContaining(shift)))
