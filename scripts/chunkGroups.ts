@@ -13,7 +13,8 @@ function chooseChunk(path: string, lazyImporters: readonly string[]): string | n
   const labs = [...routes].flatMap((route) => (route?.startsWith('lab/') ? route.slice('lab/'.length) : [])).sort()
   const isInLesson = routes.has('run') || labs.length > 0
   if (routes.has('menus')) return 'menus'
-  if (routes.has('home')) return isInLesson ? 'common' : null
+  if (routes.has('home')) return isInLesson || routes.has('header') ? 'common' : null
+  if (routes.has('header')) return isInLesson ? 'common' : 'header'
   if (routes.has('run') || (labs.length > 1 && !TOPIC_CODE.test(path) && path.startsWith('/src/'))) return 'page'
   // A page that needs a shared control of one lab must not load that whole lab.
   if (isInLesson) return [...labs, ...(TOPIC_CODE.test(path) ? [] : ['shared'])].join('-')

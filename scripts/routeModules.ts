@@ -11,14 +11,19 @@ export const modulesOfLab = (id: string) =>
 
 /** The topic pages are as light as the home page, and draw no run. */
 const TOPIC_MODULES = /\/app\/topic\/TopicPage\.tsx$/
+/** Every page loads the items of the header's menus. */
+const HEADER_MODULES = /\/app\/header\/menuItems\.tsx$/
 const MENU_MODULES = /\/ui\/menus\/menuLibrary\.ts$/
 const LECTURE_MODULES = /\/app\/lecture\/routing\/lectureRoute\.ts$/
 /** A lab's table of contents does not count, because the menus load it without the lab. */
 const LAB_MODULES = /\/src\/(?:labs|narration)\/(\w+)\/(?:views|protocol)\.ts$/
 
+type Route = 'home' | 'header' | 'run' | 'menus' | 'lecture' | `lab/${string}`
+
 /** Returns the part of the app that starts by importing this module on demand, if any. */
-export function findRouteOfModule(path: string): 'home' | 'run' | 'menus' | 'lecture' | `lab/${string}` | undefined {
+export function findRouteOfModule(path: string): Route | undefined {
   if (HOME_MODULES.test(path) || TOPIC_MODULES.test(path)) return 'home'
+  if (HEADER_MODULES.test(path)) return 'header'
   if (RUN_MODULES.test(path)) return 'run'
   if (MENU_MODULES.test(path)) return 'menus'
   if (LECTURE_MODULES.test(path)) return 'lecture'

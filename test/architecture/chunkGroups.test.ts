@@ -13,6 +13,7 @@ const EDITOR = 'src/app/lecture/editor/Editor.tsx'
 /** The importers of each module, and its chunk. */
 const MODULES = {
   'src/ui/Link.tsx': [[HOME, RUN], 'common'],
+  'src/ui/Share.tsx': [['src/app/header/menuItems.tsx', RUN], 'common'],
   'src/ui/Stage.tsx': [[RUN, RAFT], 'page'],
   'src/ui/Ring.tsx': [[RAFT, CHORD], 'page'],
   'src/ui/Log.tsx': [[RAFT, EDITOR], 'raft-shared'],
