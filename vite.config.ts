@@ -123,7 +123,6 @@ export default defineConfig({
     siteFileListPlugin(),
     sourcesHashPlugin(),
   ],
-  worker: { format: 'es' },
   // The command palette is loaded lazily. If the dev server discovered this dependency late, it would reload the page.
   optimizeDeps: { include: ['cmdk'] },
   build: {

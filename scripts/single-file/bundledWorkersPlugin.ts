@@ -1,7 +1,7 @@
 import { resolve } from 'node:path'
 import type { Plugin } from 'vite'
 import { toModulePath } from '../modulePath.ts'
-import { listWorkerNames, replaceWorkerStarts } from '../workersPlugin.ts'
+import { listWorkerNames, replaceWorkerStarts } from '../workerStarts.ts'
 
 const MODULE_ID = 'virtual:bundled-workers'
 

@@ -2,7 +2,7 @@ import type { Rolldown } from 'vite'
 import type { PackIndex } from '../../src/app/standalone/packedChunks.ts'
 import { toModulePath } from '../modulePath.ts'
 import { ENTRY_MODULE, findChunksWithModules, HOME_MODULES, modulesOfLab, RUN_MODULES } from '../routeModules.ts'
-import { listWorkerNames } from '../workersPlugin.ts'
+import { listWorkerNames } from '../workerStarts.ts'
 
 export const PAGE_ENTRY = 'src/app/standalone/main.ts'
 export const WORKER_ENTRY = 'src/app/standalone/workerMain.ts'
