@@ -5,8 +5,8 @@ import { root } from './install.mjs'
 /** `.ci/run` runs one of this many slices. With fewer slices, it would take more than 20 minutes on two cores. */
 const CI_SLICE_COUNT = 20
 
-/** `.ci/run` runs these files whole: the architecture, the released files and links, the stories and the installed command. */
-const ALWAYS_RUN = /^(architecture\/|released\/|unit\/narration\/story\/|e2e\/package\.spec\.ts$)/
+/** `.ci/run` runs these files whole: the architecture, the released files and links, and the stories. */
+const ALWAYS_RUN = /^(architecture\/|released\/|unit\/narration\/story\/)/
 
 /**
  * One of `count` disjoint parts of the tests. `number` starts at 1.

@@ -56,6 +56,24 @@ async function statusOf(url, path) {
   return response.statusCode
 }
 
+/** Types `npx clusterscope` in a folder, opens the page, and stops the server with Ctrl+C. */
+async function expectCommandServesPage(cwd, page) {
+  // A terminal sends Ctrl+C to the whole process group: the shell, npx and the server.
+  const server = spawn('npx clusterscope', { cwd, env: USER_ENV, shell: true, detached: true })
+  const closed = once(server, 'close')
+  try {
+    const [output] = await Promise.race([once(server.stdout, 'data'), closed])
+    const url = /http:\/\/127\.0\.0\.1:\S+/.exec(String(output))?.[0]
+    expect(url, 'the printed URL').toBeDefined()
+    await page.goto(url)
+    await expect(page.locator('main[data-ready="true"]')).toBeVisible()
+    await expect.poll(() => page.title()).toContain((await modelOf('chord-join-50')).scenario.title)
+  } finally {
+    if (server.exitCode === null) process.kill(-Number(server.pid), 'SIGINT')
+    await closed
+  }
+}
+
 test.describe.configure({ mode: 'serial' })
 
 test.beforeAll(async () => {
@@ -73,6 +91,11 @@ test.beforeAll(async () => {
 })
 
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }))
+
+test('installed from a packed file, the README’s commands run a scenario and serve the page', async ({ page }) => {
+  expect(JSON.parse(type(README_RUN, folder))).toMatchObject({ steps: 16, hash })
+  await expectCommandServesPage(folder, page)
+})
 
 test('the installed command runs a scenario that refers to a text file', () => {
   expect(JSON.parse(type('npx clusterscope run mapreduce-text-file', folder))).toMatchObject({ status: 'done' })
@@ -212,29 +235,6 @@ test('a browser bundle of the library gives the same results as the command line
   } finally {
     server.close().closeAllConnections()
   }
-})
-
-/** Types `npx clusterscope` in a folder, opens the page, and stops the server with Ctrl+C. */
-async function expectCommandServesPage(cwd, page) {
-  // A terminal sends Ctrl+C to the whole process group: the shell, npx and the server.
-  const server = spawn('npx clusterscope', { cwd, env: USER_ENV, shell: true, detached: true })
-  const closed = once(server, 'close')
-  try {
-    const [output] = await Promise.race([once(server.stdout, 'data'), closed])
-    const url = /http:\/\/127\.0\.0\.1:\S+/.exec(String(output))?.[0]
-    expect(url, 'the printed URL').toBeDefined()
-    await page.goto(url)
-    await expect(page.locator('main[data-ready="true"]')).toBeVisible()
-    await expect.poll(() => page.title()).toContain((await modelOf('chord-join-50')).scenario.title)
-  } finally {
-    if (server.exitCode === null) process.kill(-Number(server.pid), 'SIGINT')
-    await closed
-  }
-}
-
-test('installed from a packed file, the README’s commands run a scenario and serve the page', async ({ page }) => {
-  expect(JSON.parse(type(README_RUN, folder))).toMatchObject({ steps: 16, hash })
-  await expectCommandServesPage(folder, page)
 })
 
 test('installed from a Git URL, the README’s commands run a scenario and serve the page', async ({ page }) => {

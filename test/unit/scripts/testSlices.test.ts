@@ -13,12 +13,12 @@ test.each([1, 4, 10])('%i slices contain every test exactly once', (count) => {
   ).toEqual(tests)
 })
 
-test('every slice of CI has the released files, the stories, the installed command and the journeys', () => {
+test('every slice of CI has the released files, the stories and the journeys', () => {
   const always = [
     ['released/scenarios.test.ts'],
     ['unit/narration/story/mesos.test.ts'],
-    ['e2e/package.spec.ts', 'first'],
-    ['e2e/package.spec.ts', 'second'],
+    ['released/storedData.spec.ts', 'first'],
+    ['released/storedData.spec.ts', 'second'],
     ['e2e/tour.spec.ts', 'journey'],
   ]
   const others = [['e2e/tour.spec.ts', 'edge case'], ['property/raft.test.ts']]
