@@ -114,8 +114,9 @@ export function vitest(select, args = []) {
   const [list, report] = [join(reportFolder, 'vitest-files.json'), join(reportFolder, 'vitest.json')]
   // The list is too long for a command line on Windows.
   writeFileSync(list, JSON.stringify(select(files.map((file) => ({ file }))).map(({ file }) => `test/${file}`)))
-  // Node.js parses extra certificates whenever a test starts a process, although no test uses the network.
-  const variables = { TEST_LIST_FILE: list, TEST_REPORT_FILE: report, NODE_EXTRA_CA_CERTS: '' }
+  // Hundreds of tests start the command line. Each process would compile it again and parse the extra certificates.
+  const quickStart = { NODE_COMPILE_CACHE: join(reportFolder, 'compile-cache'), NODE_EXTRA_CA_CERTS: '' }
+  const variables = { TEST_LIST_FILE: list, TEST_REPORT_FILE: report, ...quickStart }
   return runAndCount(
     report,
     () => runTool('vitest/vitest.mjs', ['run', ...args, '--reporter=./scripts/vitest-reporter.mjs'], variables),

@@ -15,6 +15,7 @@ import { buildStackScene } from '../../src/labs/stack/scene.ts'
 import { buildThreadsScene } from '../../src/labs/threads/scene.ts'
 import { buildWebTiersScene } from '../../src/labs/tiers/scene.ts'
 import { findSubjectsOfHeadline } from '../../src/narration/story/subjectsOfHeadline.ts'
+import { sampleOf } from '../support/inputCount.ts'
 import { LECTURE_AND_CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
 import { publicScenario, publicScenarioNames } from '../support/scenarios.ts'
 import { formatScene, listSceneInputs } from '../support/scenes.ts'
@@ -105,7 +106,7 @@ describe('figures never read English', () => {
   const isSmall = ({ config }) =>
     JSON.stringify(config).length < 2000 && !/"(count|nodes|agents|workers)":\d{2}/.test(JSON.stringify(config))
 
-  test.each(lessons.filter(isSmall))('the scenes of “$title” survive a rewording', async (scenario) => {
+  test.each(sampleOf(lessons.filter(isSmall)))('the scenes of “$title” survive a rewording', async (scenario) => {
     const toggles = (await findLabById(scenario.lab).load()).listToggles?.(scenario) ?? []
     const isHdfs = toggles.some(({ name }) => name === 'namenode')
     const build = SCENE_BUILDERS[isHdfs ? 'hdfs' : scenario.lab]

@@ -113,18 +113,15 @@ test('a tab keeps its version of every file after another tab accepts an update,
   await expect(nextVersionScript(page)).toBeAttached()
   await waitUntilReady(page)
   await expect(page).toHaveTitle(/NEXT/)
-})
 
-test('`npm run app` shows a new build, although the browser has cached an earlier one', async ({ page, site }) => {
-  await open(page, '#/raft/raft-request')
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
-
-  site.deploy(createUncachedSiteHandler)
-  await page.reload()
-  await expect(nextVersionScript(page)).toBeAttached()
-  await waitUntilReady(page)
-  await expect(page).toHaveTitle(/NEXT/)
-  await expect(updates.reload(page)).toHaveCount(0)
+  await test.step('`npm run app` shows its own build, although the browser has cached another one', async () => {
+    site.deploy(() => createUncachedSiteHandler(builtWebAppFolder))
+    await page.reload()
+    await waitUntilReady(page)
+    await expect(nextVersionScript(page)).toHaveCount(0)
+    await expect(page).not.toHaveTitle(/NEXT/)
+    await expect(updates.reload(page)).toHaveCount(0)
+  })
 })
 
 test('on a metered connection, the service worker replaces that of version 1.0, and the opened lesson works offline', async ({

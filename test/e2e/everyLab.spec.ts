@@ -74,6 +74,17 @@ for (const [lab, { scenario, node }] of runs) {
   const start = `#/${lab}/${scenario}/0`
 
   test(`${lab}: stepping, presenter mode, manual actions and the phone layout`, async ({ page }) => {
+    await test.step('the lab’s URL opens its first scenario, which steps', async () => {
+      await page.goto(`./#/${lab}`)
+      await waitUntilReady(page)
+      const { first } = labContents.find((contents) => contents.lab === lab)
+      await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/\\d+`))
+      await expect(page.locator('[data-figure] svg').first()).toBeVisible()
+      const opening = await narration(page).innerText()
+      await press(page, 'ArrowRight')
+      await expect(narration(page)).not.toHaveText(opening)
+    })
+
     await test.step('steps forward and back through the same frames, and scrubs to them', async () => {
       await open(page, start)
       const frames: string[] = []
@@ -213,17 +224,5 @@ for (const [lab, { scenario, node }] of runs) {
     await expectStep(page, 0)
     while ((await step(page)) < here) await press(page, '>')
     expect(await narration(page).textContent()).toBe(title)
-  })
-}
-
-for (const { lab, first } of labContents) {
-  test(`${lab} opens and steps`, async ({ page }) => {
-    await page.goto(`./#/${lab}`)
-    await waitUntilReady(page)
-    await expect(page).toHaveURL(new RegExp(`#/${lab}/${first}/\\d+`))
-    await expect(page.locator('[data-figure] svg').first()).toBeVisible()
-    const opening = await narration(page).innerText()
-    await press(page, 'ArrowRight')
-    await expect(narration(page)).not.toHaveText(opening)
   })
 }

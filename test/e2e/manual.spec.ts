@@ -2,13 +2,8 @@ import { manual } from './locators/manual.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 
-test.use({ serviceWorkers: 'allow', fresh: true })
-
-test('without a network, Help opens the manual, and the manual opens a scenario', async ({ page, context }) => {
+test('Help opens the manual, and the manual opens a scenario', async ({ page, context }) => {
   await open(page, '#/chord/chord-lookup-37')
-  await page.waitForFunction(() => navigator.serviceWorker.controller !== null, undefined, { polling: 100 })
-  await context.setOffline(true)
-
   await page.keyboard.press('?')
   const [tab] = await Promise.all([context.waitForEvent('page'), manual.topicLink(page).click()])
   await expect(tab).toHaveURL(/\/manual\/chord\.html$/)

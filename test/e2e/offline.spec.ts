@@ -6,6 +6,7 @@ import { publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
 import { labPages } from './locators/labPages.ts'
+import { manual } from './locators/manual.ts'
 import { question } from './locators/study.ts'
 import { offline, updates } from './locators/updates.ts'
 import { downloadExport } from './support/downloadExport.ts'
@@ -43,6 +44,14 @@ test('after one visit, the whole app works without a network', async ({ page, co
     await page.reload()
     await waitUntilReady(page)
     await pressTo(page, 'ArrowRight', 1)
+  })
+
+  await test.step('the manual opens, with its pictures', async () => {
+    await page.keyboard.press('?')
+    const [tab] = await Promise.all([context.waitForEvent('page'), manual.topicLink(page).click()])
+    await expect(tab.locator('main img').first()).not.toHaveJSProperty('naturalWidth', 0)
+    await tab.close()
+    await page.keyboard.press('Escape')
   })
 
   await test.step('a built-in lecture opens', async () => {

@@ -174,8 +174,6 @@ async function expectPipeEqualsRun(configs: fc.Arbitrary<object>, numRuns: numbe
 const singleJobs = fc.record({ ...settings, job: jobThatReturns })
 const SLOW = { tags: ['slow'], timeout: 0 }
 
-test('the exported pipe equals the run for a few random jobs', () => expectPipeEqualsRun(singleJobs, 3))
-
 test('the exported pipe equals the run for many random jobs', SLOW, () =>
   expectPipeEqualsRun(singleJobs, inputCount(50)),
 )

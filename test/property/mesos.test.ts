@@ -9,8 +9,6 @@ import { describeFailure } from './laws.ts'
 import { mesosLaws } from './mesos.ts'
 import { faultFreeClusters, faultyClusters, repairedClusters } from './mesosArbitraries.ts'
 
-const QUICK_RUNS = 2
-
 async function expectToHold({ check }, runs: number) {
   const failure = await check(runs)
   expect(failure && describeFailure(failure)).toBeUndefined()
@@ -19,10 +17,6 @@ async function expectToHold({ check }, runs: number) {
 // There is no timeout, so a slow machine tries the same inputs.
 describe('laws that hold for every Mesos cluster', { timeout: 0 }, () => {
   for (const law of mesosLaws) test(law.title, () => expectToHold(law, law.runs))
-})
-
-describe('the same laws on a few clusters', () => {
-  for (const law of mesosLaws) test(law.title, () => expectToHold(law, QUICK_RUNS))
 })
 
 // Some laws apply only to certain runs. If the generators stopped producing those runs, the laws would pass unnoticed.

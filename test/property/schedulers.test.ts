@@ -18,7 +18,6 @@ import { faultFreeClusters, mesosScenarios } from './mesosArbitraries.ts'
 
 /** Far more steps than any of these small clusters can need. */
 const MAX_STEPS = 60_000
-const QUICK_RUNS = 2
 
 /** Runs the same scenarios under another scheduler, whose decisions may take time. */
 const withScheduler = (scheduler: SchedulerArchitecture, scenarios: fc.Arbitrary<Scenario>) =>
@@ -103,9 +102,4 @@ describe.each(['static', 'global', 'sharedState', 'mesos'] as const)('scheduler 
       expect(failure && describeFailure(failure)).toBeUndefined()
     })
   }
-
-  test('the same laws hold on a few clusters', async () => {
-    const failures = await Promise.all(laws.map(({ check }) => check(QUICK_RUNS)))
-    expect(failures.filter(Boolean).map(describeFailure)).toEqual([])
-  })
 })

@@ -30,7 +30,7 @@ export function withExportedFiles<T>(files: HadoopStreamingFiles, action: (folde
     run: (command) =>
       spawnSync('sh', ['-c', command], {
         cwd: root,
-        env: { PATH, HADOOP_HOME: root },
+        env: { PATH, HADOOP_HOME: root, NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE },
         encoding: 'utf8',
         maxBuffer: 2 ** 26,
       }),

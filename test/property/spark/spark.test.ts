@@ -9,16 +9,11 @@ import { findRepeatedWork } from './recomputation.ts'
 
 const sparkProtocol = await loadNarratedSparkProtocol()
 
-const QUICK_RUNS = 2
-/** The laws about results and recomputation. */
-const QUICK_LAWS = sparkLaws.slice(0, 3)
-
 async function expectHolds(law: Law, runs: number): Promise<void> {
   const failure = await law.check(runs)
   expect(failure && describeFailure(failure)).toBeUndefined()
 }
 
-for (const law of QUICK_LAWS) test(`${law.title} (a few inputs)`, () => expectHolds(law, QUICK_RUNS))
 // There is no timeout, so a slow machine tries the same inputs.
 for (const law of sparkLaws) test(law.title, { timeout: 0 }, () => expectHolds(law, law.runs))
 

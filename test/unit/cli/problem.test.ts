@@ -66,18 +66,23 @@ describe('problem', { tags: ['slow'] }, () => {
     expect(exportQuiz()).not.toBe(exportQuiz())
   })
 
+  let groups: Awaited<ReturnType<typeof generateProblemVariants>> | undefined
   test.each(Object.keys(QUIZ_FORMATS))(
     '--format %s writes the same bytes anywhere, in any time zone',
     async (format) => {
-      const groups = await generateProblemVariants({ types: PROBLEM_TYPES, count: 2, firstSeed: 1 })
+      groups ??= await generateProblemVariants({ types: PROBLEM_TYPES, count: 2, firstSeed: 1 })
       const expected = Buffer.from(QUIZ_FORMATS[format].write(groups))
       const args = ['all', '--seed', '1', '--count', '2', '--format', format]
       expect(problem(args, 'Asia/Tokyo').stdout.equals(expected)).toBe(true)
-      const file = join(createFolder(), 'export')
-      expect(problem([...args, '--output', file], 'America/Lima').stdout).toHaveLength(0)
-      expect(readFileSync(file).equals(expected)).toBe(true)
     },
   )
+
+  test('--output writes the bytes of a zip to the file, and prints nothing', () => {
+    const args = ['chord-fingers', '--seed', '1', '--format', 'qti']
+    const file = join(createFolder(), 'export')
+    expect(problem([...args, '--output', file], 'America/Lima').stdout).toHaveLength(0)
+    expect(readFileSync(file).equals(problem(args).stdout)).toBe(true)
+  })
 
   test.each([
     ['chord-finger', /^TYPE: .*chord-fingers/],

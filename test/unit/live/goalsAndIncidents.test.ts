@@ -12,6 +12,7 @@ import { buildHdfsViewModel } from '../../../src/labs/hdfs/model/hdfsViewModel.t
 import { getLoadedProtocol } from '../../../src/narration/registry.ts'
 import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
 import { LIVE_TOPICS } from '../../../src/page-models/live/startLiveSession.ts'
+import { sampleOf } from '../../support/inputCount.ts'
 import { changeLiveSettings, startLive, watchLive } from '../../support/liveSystems.ts'
 import { read, recorded } from '../../support/scenarios.ts'
 
@@ -26,7 +27,7 @@ const SOLUTIONS = {
 const areGoalsMet = ({ goals }) => goals.every((status) => status === 'met')
 
 describe.each(Object.keys(LIVE_TOPICS))('%s', (id) => {
-  test.each([1, 2, 3])(
+  test.each(sampleOf([1, 2, 3]))(
     'with seed %i, the starting settings miss the goals and the solution meets them',
     async (seed) => {
       const session = await startLive(id, `seed=${seed}`)

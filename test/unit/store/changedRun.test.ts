@@ -12,6 +12,7 @@ import { mainSession } from '../../../src/store/session/session.ts'
 import { applyUserActions } from '../../../src/store/session/userEdits.ts'
 import { backfillChangedAtStepField } from '../../../src/upgrade/backfillChangedAtStepField.ts'
 import releasedHeadlines from '../../released/join-50-headlines.json'
+import { sampleOf } from '../../support/inputCount.ts'
 import { LECTURE_IDS, publicLecture } from '../../support/lectures.ts'
 import { publicScenario, publicScenarioNames, publicText, read } from '../../support/scenarios.ts'
 
@@ -194,7 +195,7 @@ describe('no written text follows a crash or a dropped message at any key step',
     return coreLabs.includes(lab) && beats !== undefined
   })
 
-  test.each(lessons)('in the lesson %s', async (name) => {
+  test.each(sampleOf(lessons))('in the lesson %s', async (name) => {
     await openBuiltIn(name)
     expectNoTextAfterAnyChange(opened().scenario.beats)
   })
@@ -204,7 +205,7 @@ describe('no written text follows a crash or a dropped message at any key step',
     .flatMap(({ sections }) => sections.flatMap((section) => section.stops))
     .filter(({ scenario }) => scenario !== undefined)
 
-  test.each(stops)('in the lecture’s stop $title', async (stop) => {
+  test.each(sampleOf(stops))('in the lecture’s stop $title', async (stop) => {
     await (typeof stop.scenario === 'string' ? openBuiltIn(stop.scenario) : open(stop.scenario))
     setLectureKeySteps({ stop, current: stop.beats[0], onSelect() {} })
     expect(stepsWithWrittenText(opened(), stop.beats)).not.toEqual([])
