@@ -2,7 +2,6 @@ import { readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { parseSync } from 'vite'
 import { expect, test } from 'vitest'
-import { readSource } from '../architecture/sources.ts'
 import { existsInRepository, ROOT, readPage, samplesOf } from './support/pages.ts'
 
 const page = readPage('docs/architecture.md')
@@ -14,7 +13,8 @@ const exampleFiles = new Map(
 
 function exportsOf(path: string): readonly string[] {
   const text = exampleFiles.get(path) ?? (existsInRepository(path) ? readFileSync(join(ROOT, path), 'utf8') : '')
-  return readSource(path, text).exportedNames
+  const entries = parseSync(path, text).module.staticExports.flatMap(({ entries }) => entries)
+  return entries.map(({ exportName }) => exportName.name ?? 'default')
 }
 
 test('every source path on the architecture page exists, except those of the example lab', () => {

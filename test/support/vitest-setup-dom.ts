@@ -1,7 +1,7 @@
 import '@testing-library/jest-dom/vitest'
 import { MessageChannel } from 'node:worker_threads'
 import { cleanup, configure } from '@testing-library/react'
-import { afterEach, beforeEach, expect, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, vi } from 'vitest'
 
 // React reports problems such as duplicate keys or updates outside `act` with console.error, which fails the test.
 beforeEach(() => {
@@ -20,4 +20,14 @@ afterEach(cleanup)
 globalThis.fetch = () => Promise.reject(new TypeError('Unit tests have no network.'))
 
 // A long run is recorded in time slices, which need a channel that delivers its messages.
-globalThis.MessageChannel = MessageChannel
+const channels = []
+globalThis.MessageChannel = class extends MessageChannel {
+  constructor() {
+    super()
+    channels.push(this)
+  }
+}
+// A recording must not go on after its file's window has been removed.
+afterAll(() => {
+  for (const { port1 } of channels) port1.onmessage = null
+})
