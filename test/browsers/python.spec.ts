@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { pythonFailures } from '../e2e/locators/python.ts'
-import { type Evaluate, installPythonModule, runPythonInPage } from '../support/pythonInPage.ts'
+import { type Evaluate, generousTimeLimit, installPythonModule, runPythonInPage } from '../support/pythonInPage.ts'
 import type { App } from './support/app.ts'
 import { expect, inEachBrowser, test } from './support/fixtures.ts'
 import { ISOLATION_PROBE } from './support/isolationProbe.ts'
@@ -51,7 +51,7 @@ async function checkPrograms(app: App): Promise<void> {
   const evaluate: Evaluate = app.driver.evaluate
   const run = (source: string) => runPythonInPage(evaluate, source)
   await app.open('')
-  await installPythonModule(evaluate, 'pythonSession')
+  await installPythonModule(evaluate, 'pythonSession', [generousTimeLimit])
 
   await test.step('every run starts in the same state', async () => {
     const source = `import os, random, sys

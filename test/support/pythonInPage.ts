@@ -1,4 +1,4 @@
-import { build, type Rolldown } from 'vite'
+import { build, type Plugin, type Rolldown } from 'vite'
 
 /** Evaluates a JavaScript expression in a page of the built site, and awaits its value. */
 export type Evaluate = (expression: string) => Promise<unknown>
@@ -11,12 +11,23 @@ def run(source):
     return str(variables.get("result"))
 `
 
+/** For tests that do not check the time limit. On a busy machine, WebKit can exceed it while it imports `urllib`. */
+export const generousTimeLimit: Plugin = {
+  name: 'generous-time-limit',
+  transform: (code) => code.replace(/(?<=const PYTHON_TIME_LIMIT_SECONDS = )\d+/, '300'),
+}
+
 /** Adds the exports of a file in src/sandbox/python to the page, as the global variable `name`. */
-export async function installPythonModule(evaluate: Evaluate, name: 'pythonSession' | 'PythonSandbox'): Promise<void> {
+export async function installPythonModule(
+  evaluate: Evaluate,
+  name: 'pythonSession' | 'PythonSandbox',
+  plugins: Plugin[] = [],
+): Promise<void> {
   const [{ output }] = (await build({
     configFile: false,
     publicDir: false,
     logLevel: 'error',
+    plugins,
     build: { write: false, lib: { entry: `src/sandbox/python/${name}.ts`, formats: ['iife'], name } },
   })) as [Rolldown.RolldownOutput]
   await evaluate(`(() => { ${output[0].code}; window.${name} = ${name} })()`)
