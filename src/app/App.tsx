@@ -47,7 +47,7 @@ import { TourOverlay } from './tour/TourOverlay.tsx'
 export function App() {
   return (
     <ErrorBoundary>
-      <Suspense>
+      <Suspense fallback={<LoadingIndicator />}>
         {isEmbedded ? <EmbeddedPage /> : speakerViewWindowId !== null ? <SpeakerView /> : <AppShell />}
       </Suspense>
     </ErrorBoundary>
@@ -168,7 +168,7 @@ function AppShell() {
       )}
       <NoticeList />
       {/* The key unmounts the previous page at once. Without it, that page would only be hidden while the next one loads. */}
-      <Suspense key={page?.kind}>
+      <Suspense key={page?.kind} fallback={<LoadingIndicator />}>
         {page?.kind === 'home' && <HomePage />}
         {page?.kind === 'topic' && <PageOfTopic key={page.id} {...page} />}
         {page?.kind === 'teach' && <TeachPage />}

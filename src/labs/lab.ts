@@ -7,6 +7,7 @@ import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StackLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { ElementSize } from '../ui/hooks/useElementSize.ts'
+import type { InvariantOptions } from '../ui/invariants/invariantRows.ts'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
 import type { FigureToggle } from '../ui/stage/figureViews.tsx'
 import type { TryItTabOptions } from '../ui/tryIt.ts'
@@ -158,6 +159,7 @@ export interface FallbackScenarioForCodeError {
 export interface LabViews<State = unknown, Config = unknown, Action extends ScenarioAction = ScenarioAction>
   extends LabContentForWhyPanel<State, Config>,
     LabQuizQuestionLoader<Config>,
+    InvariantOptions<State, Config>,
     TimelineLaneProvider<State, Config> {
   /** The figure. It also provides the actions beside the narration. */
   readonly Stage: ComponentType

@@ -1,6 +1,5 @@
 import type { ComponentType } from 'react'
 import type { ScenarioAction } from '../engine/scenario/scenario.ts'
-import { useTypedLabScenario } from '../ui/hooks/useTypedLabRun.ts'
 import { InvariantsPane } from '../ui/invariants/InvariantsPane.tsx'
 import { CodePane } from '../ui/panes/CodePane.tsx'
 import type { SidebarPane } from '../ui/panes/sidebarPane.ts'
@@ -30,12 +29,4 @@ export function createInvariantsPane<Config, Action extends ScenarioAction = Sce
   options?: PaneOptions<Config, Action>,
 ): SidebarPane<Config, Action> {
   return createSidebarPane('Checks', Content, { label: 'Invariants', showsInPresenterMode: true, ...options })
-}
-
-/** Returns a component that lists the invariants, except those that do not apply to the open scenario. */
-export function createFilteredInvariantList<Config>(getHidden: (config: Config) => readonly string[]): ComponentType {
-  return function ApplicableInvariants() {
-    const config = useTypedLabScenario<Config>()?.config
-    return config === undefined ? null : <InvariantsPane hidden={getHidden(config)} />
-  }
 }

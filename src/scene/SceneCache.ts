@@ -1,18 +1,7 @@
-import { Frame } from '../engine/record/frame.ts'
+import { isSameData } from './isSameData.ts'
 
 /** The deepest values that are built again for each render are the IDs in `input.frame.featuredMessages`. */
 const MAX_COMPARED_DEPTH = 4
-
-const isData = (value: unknown): value is Record<string, unknown> =>
-  Array.isArray(value) || value instanceof Frame || (value instanceof Object && value.constructor === Object)
-
-/** Compares lists, records and frames by their contents, and anything else by identity. */
-function isSameData(a: unknown, b: unknown, depth: number): boolean {
-  if (a === b) return true
-  if (depth === 0 || !isData(a) || !isData(b)) return false
-  const keys = Object.keys(a)
-  return keys.length === Object.keys(b).length && keys.every((key) => key in b && isSameData(a[key], b[key], depth - 1))
-}
 
 /** The most recently used scenes of a recording that no longer grows. */
 export class SceneCache {

@@ -69,8 +69,6 @@ export interface SceneInput<
   readonly isAtEnd: boolean
   /** Whether the sentence is the run's conclusion. */
   readonly isOutcome: boolean
-  /** Whether a summary of the whole run is shown beside the figure. */
-  readonly hasSummary: boolean
   /** The node that the user has selected. */
   readonly chosen: Address | undefined
   /** The node in the inspector: the user's selection, or else the first node of the current event. */
@@ -102,7 +100,6 @@ export const createStillSceneInput = <State, Config, Toggle extends string>(
   isAnimating: false,
   isAtEnd: false,
   isOutcome: false,
-  hasSummary: false,
   canEdit: false,
   canBuild: false,
   canInspect: false,

@@ -19,20 +19,32 @@ export function useStoreSelector<State, Selected>(
 }
 
 /**
- * Creates a read-only store whose state is `derive` applied to the state of `source`. The result is cached until
- * `source` changes.
+ * Creates a read-only store that follows several others. It calls `derive` again only if one of the values from
+ * `readInputs` has changed.
  */
-export function deriveReadOnlyStore<State>(
-  source: ReadOnlyStore<State>,
-  derive: (state: State) => State,
+export function combineReadOnlyStores<const Inputs extends readonly unknown[], State>(
+  sources: readonly Pick<ReadOnlyStore<unknown>, 'subscribe'>[],
+  readInputs: () => Inputs,
+  derive: (...inputs: Inputs) => State,
 ): ReadOnlyStore<State> {
-  let cached: { readonly input: State; readonly output: State } | undefined
+  let cached: { readonly inputs: Inputs; readonly output: State } | undefined
   return {
-    subscribe: source.subscribe,
+    subscribe(onChange) {
+      const subscriptions = sources.map((source) => source.subscribe(onChange))
+      return () => {
+        for (const unsubscribe of subscriptions) unsubscribe()
+      }
+    },
     getState() {
-      const input = source.getState()
-      if (cached?.input !== input) cached = { input, output: derive(input) }
+      const inputs = readInputs()
+      if (!cached?.inputs.every((input, i) => input === inputs[i])) cached = { inputs, output: derive(...inputs) }
       return cached.output
     },
   }
 }
+
+/** Creates a read-only store whose state is `derive` applied to the state of `source`. */
+export const deriveReadOnlyStore = <State>(
+  source: ReadOnlyStore<State>,
+  derive: (state: State) => State,
+): ReadOnlyStore<State> => combineReadOnlyStores([source], () => [source.getState()], derive)

@@ -8,6 +8,7 @@ import type { StepAxis } from '../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { HtmlElementRef } from './hooks/useElementSize.ts'
 import type { InvariantRowModel } from './invariants/InvariantRow.tsx'
+import type { InvariantAtCursor } from './invariants/invariantRows.ts'
 import type { MenuItem } from './menus/ContextMenu.tsx'
 import type { PseudocodeLineVariant } from './panes/lineVariant.ts'
 import type { SidebarPane } from './panes/sidebarPane.ts'
@@ -19,9 +20,11 @@ export interface FeaturePropsBySlotName {
    * Covers parts of the run page. In Predict mode, the component can replace the sidebar by using the CSS class
    * `sidebarClass`.
    */
-  PageOverlay: { opened: LoadedRun; figure: HtmlElementRef; sidebarClass: string | undefined }
+  PageOverlay: { figure: HtmlElementRef; sidebarClass: string | undefined }
   /** Appears at the bottom of the State panel. */
   SidebarFooter: object
+  /** Stays at the bottom of every pane of a lab, except the Invariants pane. */
+  SidebarAlert: { opened: LoadedRun; rows: readonly InvariantAtCursor[] }
   /** SVG on top of the timeline. `trackY` is the y coordinate for a node that has no lane. */
   TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
   /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */

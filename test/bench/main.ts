@@ -10,7 +10,7 @@
  * spark, operations, wordcount, streaming, trace, page, phone, live, drag, search, slides, waits. By default, all parts
  * run. The last seven need `npm run build`, and `waits` also needs `npm run build:lib`. `slides --pdf FILE` measures your
  * own PDF. `--baseline FOLDER` compares `phone` and `waits` with another built checkout, and `--only PATTERN` selects
- * waits by name.
+ * lessons and waits by name.
  */
 import { writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
@@ -357,7 +357,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   streaming,
   trace,
   page,
-  phone: () => benchmarkPhone(note, values.baseline),
+  phone: () => benchmarkPhone(note, values.baseline, values.only),
   live: () => benchmarkLiveSystems(note),
   drag: () => benchmarkKeyDrag(note),
   search: () => benchmarkSearch(note),

@@ -28,11 +28,12 @@ interface LessonResponses {
 
 function summarize(lessons: readonly LessonResponses[]): Record<string, number> {
   const responses = lessons.flatMap(({ paced }) => paced)
-  const presses = responses.map(({ paint_ms }) => paint_ms)
+  const listPresses = (wanted: string) => responses.filter(({ key }) => key === wanted).map(({ paint_ms }) => paint_ms)
   const frames = responses.flatMap(({ frames_ms }) => frames_ms)
   return {
-    'median press (ms)': median(presses),
-    '90th percentile (ms)': quantile(presses, 0.9) ?? Number.NaN,
+    'forward press (ms)': median(listPresses('ArrowRight')),
+    '90th percentile (ms)': quantile(listPresses('ArrowRight'), 0.9) ?? Number.NaN,
+    'backward press (ms)': median(listPresses('ArrowLeft')),
     'quick press (ms)': median(lessons.flatMap(({ quick }) => quick).map(({ paint_ms }) => paint_ms)),
     'frames per second': (1000 * frames.length) / sum(frames),
     [`frames over ${LONG_FRAME_ms} ms`]: frames.filter((frame) => frame > LONG_FRAME_ms).length,
@@ -50,9 +51,9 @@ function report(note: Note, name: string, [figures, baseline]: readonly Record<s
 }
 
 /** Alternates between the sites, so that a change in the machine's load affects both. */
-async function compareSites(note: Note, browser: Browser, sites: readonly string[]): Promise<void> {
+async function compareSites(note: Note, browser: Browser, sites: readonly string[], only: string): Promise<void> {
   const all = sites.map((): LessonResponses[] => [])
-  for (const lesson of CORE_LESSONS) {
+  for (const lesson of CORE_LESSONS.filter((name) => new RegExp(only).test(name))) {
     const figures: Record<string, number>[] = []
     for (const [i, site] of sites.entries()) {
       const step = (isQuick: boolean) =>
@@ -64,6 +65,7 @@ async function compareSites(note: Note, browser: Browser, sites: readonly string
     report(note, lesson, figures)
   }
   report(note, 'all lessons', all.map(summarize))
+  if (only) return
 
   const loads = sites.map((): [number, number][] => [])
   for (let visit = 0; visit < FIRST_VISITS; visit++)
@@ -87,12 +89,13 @@ async function compareSites(note: Note, browser: Browser, sites: readonly string
  * within 3 s.
  *
  * @param baseline a built checkout of another version.
+ * @param only a pattern that selects lessons. Only their key presses are then timed.
  */
-export function benchmarkPhone(note: Note, baseline: string | undefined): Promise<void> {
+export function benchmarkPhone(note: Note, baseline: string | undefined, only = ''): Promise<void> {
   console.log('\nThe core lessons on a phone, with the CPU slowed four times')
   return withBuiltPage((browser, site) =>
     baseline === undefined
-      ? compareSites(note, browser, [site])
-      : withServedSite(join(baseline, 'dist'), (other) => compareSites(note, browser, [site, other])),
+      ? compareSites(note, browser, [site], only)
+      : withServedSite(join(baseline, 'dist'), (other) => compareSites(note, browser, [site, other], only)),
   )
 }

@@ -9,7 +9,8 @@ const QUICK_PAUSE_ms = 100
 export const RECORDED_RUN = 'main[data-ready="true"][data-recording="false"]'
 
 export interface KeyResponse {
-  /** The time from the key press until the page has painted its first change. */
+  readonly key: string
+  /** The time from the key press until the page has painted the first change of the figure. */
   readonly paint_ms: number
   /** The duration of each later frame of the animation. */
   readonly frames_ms: readonly number[]
@@ -49,11 +50,13 @@ export async function stepThroughLesson(
   for (const key of ['ArrowRight', 'ArrowLeft']) {
     for (;;) {
       await page.waitForTimeout(isQuick ? QUICK_PAUSE_ms : READING_ms)
+      // One more press would open the summary, which is not a step.
+      if (key === 'ArrowRight' && (await page.evaluate(isAtLastStep))) break
       const watcher = await page.evaluateHandle(watchNextPress, !isQuick)
       await page.keyboard.press(key)
       const response = await watcher.evaluate(({ response }) => response)
       if (response === undefined) break
-      responses.push(response)
+      responses.push({ key, ...response })
     }
   }
   return responses
@@ -96,20 +99,37 @@ export async function sampleHeap(page: Page, devTools: CDPSession, url: string):
   return samples
 }
 
+function isAtLastStep(): boolean {
+  const { step, steps } = document.querySelector('main').dataset
+  return step === steps
+}
+
 /**
  * Runs in the browser. Waits for a key press, and times the frames until the animation has ended, or only the first
  * frame. Returns undefined if the key leads to no other step.
  */
-function watchNextPress(watchesAnimation: boolean): { response: Promise<KeyResponse | undefined> } {
+function watchNextPress(watchesAnimation: boolean): { response: Promise<Omit<KeyResponse, 'key'> | undefined> } {
   const frame = () => new Promise<number>((begun) => requestAnimationFrame(() => begun(performance.now())))
   const step = () => document.querySelector('main')?.getAttribute('data-step')
   const isAnimating = () => (document.documentElement.dataset.motion ?? 'rest') !== 'rest'
-  async function watch({ timeStamp }: Event): Promise<KeyResponse | undefined> {
+  /** Resolves after the paint of the current frame. A timer could let the next frame go first, but this task cannot. */
+  const paint = () => scheduler.postTask(() => performance.now(), { priority: 'user-blocking' })
+  async function watch({ timeStamp }: Event): Promise<Omit<KeyResponse, 'key'> | undefined> {
     const before = step()
-    do if ((await frame()) - timeStamp > 1000) return undefined
-    while (step() === before && !isAnimating())
-    // A task that is queued during a frame runs after the frame has been painted.
-    const painted = await new Promise<number>((resolve) => setTimeout(() => resolve(performance.now())))
+    let hasFigureChanged = false
+    const observer = new MutationObserver(() => {
+      hasFigureChanged = true
+      observer.disconnect()
+    })
+    const everything = { subtree: true, childList: true, attributes: true, characterData: true }
+    observer.observe(document.querySelector('main [data-figure]'), everything)
+    // The page may change the figure in a callback of the same frame, after this one.
+    let painted: number
+    do {
+      if ((await frame()) - timeStamp > 1000) return undefined
+      painted = await paint()
+    } while (!hasFigureChanged && (step() === before || isAnimating()))
+    if (step() === before && !isAnimating()) return undefined
     const frames_ms: number[] = []
     for (let now = await frame(), wasAnimating = watchesAnimation && isAnimating(); wasAnimating;) {
       wasAnimating = isAnimating()

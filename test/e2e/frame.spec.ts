@@ -3,8 +3,10 @@ import { COURSE_TOPICS } from '../../src/labs/catalog.ts'
 import { common } from './locators/common.ts'
 import { topicPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
+import { watchRenders } from './support/countRenders.ts'
 import { expect, open, openAsUser, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { openFirstLesson, openSettingsFromMainMenu } from './support/header.ts'
+import { modelOf } from './support/model.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
@@ -109,4 +111,66 @@ test('on a phone, the sentence comes first, Next and the whole title stay in vie
   await common.topicsItem(page).click()
   await page.locator('[role="menuitem"][href="#/topics/quorum"]').click()
   await expect(topicPage.page(page, 'quorum')).toBeVisible()
+})
+
+test.describe('the frame stands still', () => {
+  test.use({ fresh: true })
+
+  for (const lesson of ['chord-join-50', 'quorum-put-k14', 'mesos-two-frameworks', 'mapreduce-word-count'])
+    test(`a press in ${lesson} renders nothing in the header, the menus or a closed panel`, async ({ page }) => {
+      const countRenders = await watchRenders(page)
+      await page.emulateMedia({ reducedMotion: 'reduce' })
+      await openAsUser(page, `#/${lesson.split('-')[0]}/${lesson}`)
+      await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
+      // The header loads its menus when the page is idle.
+      await page.waitForLoadState('networkidle')
+      const main = page.locator('main')
+      const { length } = await modelOf(lesson)
+      const presses = []
+      for (
+        let step = await main.getAttribute('data-step');
+        step !== String(length);
+        step = await main.getAttribute('data-step')
+      ) {
+        const counts = await countRenders(async () => {
+          await page.keyboard.press('ArrowRight')
+          await expect(main).not.toHaveAttribute('data-step', step)
+        })
+        presses.push(counts)
+      }
+      expect(presses.length).toBeGreaterThan(4)
+      for (const counts of presses) expect(counts).toMatchObject({ header: 0, menus: 0, panels: 0 })
+      expect(Math.min(...presses.map(({ figure }) => figure))).toBeGreaterThan(0)
+      // The last press also brings the summary.
+      if (lesson === 'chord-join-50') expect(Math.max(...presses.slice(0, -1).map(({ rest }) => rest))).toBeLessThan(30)
+    })
+})
+
+test('a phone shows one panel at a time', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 })
+  await open(page, '#/mapreduce/mapreduce-hdfs-blocks')
+  for (const panel of ['Code', 'Messages', 'Checks', 'Messages']) {
+    await page.locator(`[data-toggle="${panel}"]`).click()
+    expect(await openPanels(page)).toEqual([panel])
+    await expect(page.locator('main > aside, [data-drawer]')).toHaveCount(1)
+    expect((await figureBox(page)).height).toBeGreaterThan(220)
+  }
+})
+
+test.describe('a slow connection', () => {
+  test.use({ fresh: true })
+
+  test('the home page says that it is loading', async ({ page }) => {
+    const { promise: arrival, resolve: arrive } = Promise.withResolvers()
+    await page.route('**/assets/*.js', async (route) => {
+      await arrival
+      await route.continue()
+    })
+    await page.goto('.', { waitUntil: 'commit' })
+    const readText = () => page.locator('#root').evaluate((root) => getComputedStyle(root, '::before').content)
+    await expect.poll(readText).toMatch(/Loading/)
+    arrive()
+    await expect(page.locator('main')).toBeVisible()
+    expect(await readText()).toBe('none')
+  })
 })

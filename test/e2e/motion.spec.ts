@@ -83,7 +83,7 @@ for (const [mode, isPresenting] of [
   })
 }
 
-test('the summary narrows the figure only after the last motion has ended', async ({ page }) => {
+test('the summary follows the last motion, and does not move or resize the figure', async ({ page }) => {
   const [from] = (await modelOf('raft-figure-8')).keySteps.slice(-2)
   await page.clock.install()
   await openAsUser(page, `#/raft/raft-figure-8/${from.step}`)
@@ -99,7 +99,7 @@ test('the summary narrows the figure only after the last motion has ended', asyn
     if (await isMoving()) await expect(common.summary(page)).toBeHidden()
   }
   await expect(common.summary(page)).toBeVisible()
-  expect(await measureFigure(page)).not.toBe(before)
+  expect(await measureFigure(page)).toBe(before)
   expect(whileMoving).toEqual(new Set([before]))
 })
 

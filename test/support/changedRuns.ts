@@ -1,4 +1,5 @@
 // Built-in lessons with a user's changes, explained as the page explains a branch or an edit.
+
 import * as fc from 'fast-check'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { remapUserActionsByEventName } from '../../src/engine/run/realignActions.ts'
@@ -6,6 +7,7 @@ import { simulate } from '../../src/engine/run/simulation.ts'
 import { validateScenario } from '../../src/engine/scenario/parse.ts'
 import { actionsBeforeStep, toScenarioDocument } from '../../src/engine/scenario/scenario.ts'
 import { measureOutcome } from '../../src/narration/causes/measureOutcome.ts'
+import { reportOutcome } from '../../src/narration/causes/runAnalysis.ts'
 import { withExperiments } from '../../src/narration/causes/runExperiments.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
 import { concludeRun, countWords, MAX_CONCLUSION_WORDS } from '../../src/narration/story/concludeRun.ts'
@@ -159,6 +161,14 @@ function findFlawOfRepetition({ scenario, recording }) {
   )
 }
 
+/** The page shows the opening before the experiments end. Their report comes from a worker, so it must be plain data. */
+function findFlawOfReport(tested) {
+  const protocol = getLoadedProtocol(tested.run.scenario.lab)
+  const opening = sentenceToText(concludeRun(protocol, { ...tested, experiments: [] }).opening).replace(/…$/, '')
+  const whole = sentenceToText(structuredClone(reportOutcome(protocol, tested)).conclusion.says)
+  return !whole.startsWith(opening) && `“${opening}” is replaced by: ${whole}`
+}
+
 /** Returns what is wrong with the form of an explanation. Each lab's test checks its facts. */
 export function findFlawsOfExplanation({ conclusion, kind, keySteps, outcome, run, tested }) {
   const labels = outcome.map(({ label }) => label)
@@ -176,6 +186,7 @@ export function findFlawsOfExplanation({ conclusion, kind, keySteps, outcome, ru
     outcome.every(({ isDetail }) => isDetail) && 'no values to compare',
     new Set(labels).size < labels.length && `repeated labels: ${labels}`,
     new Set(outcome.map(({ id }) => id)).size < outcome.length && 'repeated IDs',
+    findFlawOfReport(tested),
     ...tested.experiments.map(({ repeated }) => findFlawOfRepetition(repeated)),
     run.recording.length > 0 && keySteps.length < 2 && 'fewer than two key steps',
     ...texts.map(

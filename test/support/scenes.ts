@@ -51,7 +51,6 @@ export function listSceneInputs(
       canInspect: area.maxTextScale === 1,
       canBuild: false,
       canExplore: true,
-      hasSummary: false,
       chosen: undefined,
       selected: getDisplayedStepDetails(run.frame).nodes[0],
       toggles: { ...defaults, ...definition.show },

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { stepThroughLastChange } from '../../store/player/ownSystemPlayback.ts'
 import { stopPlayback } from '../../store/player/player.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
-import { mainSession, useSession } from '../../store/session/session.ts'
+import { builtInScenarioNameOf } from '../../store/session/openRun.ts'
+import { mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
@@ -11,14 +11,15 @@ import { RecordingProgress } from '../../ui/timeline/RecordingProgress.tsx'
 import styles from './Build.module.css'
 
 interface BuildBarProps {
-  readonly opened: LoadedRun
   /** The buttons that open the panels. */
   readonly children: ReactNode
 }
 
 /** Takes the place of the timeline in "Build your own", until the user steps through the run. */
-export function BuildBar({ opened, children }: BuildBarProps) {
+export function BuildBar({ children }: BuildBarProps) {
   const canUndo = useSession(({ undoHistory }) => entryToUndo(undoHistory) !== undefined)
+  const opened = useLoadedRun()
+  if (opened === undefined) return null
   const name = builtInScenarioNameOf(opened)
   const start = getCachedBuiltInScenario(name)
   const startAgain = () => {

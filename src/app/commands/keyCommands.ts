@@ -10,6 +10,7 @@ import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.t
 import { usePlayer } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { entryToRedo, entryToUndo } from '../../store/session/undoHistory.ts'
+import { closeSummary, isSummaryOpen } from '../../store/summary.ts'
 import { mainView, type ViewState } from '../../store/view.ts'
 import { redoLastAction, undoLastAction } from '../../ui/timeline/controls/undoRedo.ts'
 import { createDialogOpener } from '../dialogs/dialogStore.ts'
@@ -149,6 +150,7 @@ export const commandsWithShortcuts: readonly AppCommand[] = [
       run: createDialogOpener('qr'),
       enabled: () => isRunActive() || view().page !== undefined,
     },
+    'close-summary': onEscape('Close the summary', closeSummary, isSummaryOpen),
     'release-node': onEscape('Deselect the node', () => view().select(undefined), isViewFieldSet('selected')),
     'zoom-in': { title: 'Zoom in (large figures only)', keys: ['+', '='], ...zoomBy(ZOOM_STEP_FACTOR) },
     'zoom-out': { title: 'Zoom out', keys: ['-'], ...zoomBy(1 / ZOOM_STEP_FACTOR) },

@@ -4,7 +4,7 @@ import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../
 import { usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
-import { canShowSummary, showSummary } from '../../store/summary.ts'
+import { showSummary, useIsSummaryOffered } from '../../store/summary.ts'
 import {
   doesArrowKeyChangeLectureScreen,
   getLecturePlayer,
@@ -117,10 +117,10 @@ export const stepCommands: readonly AppCommand[] = [
       ),
     },
     summary: {
-      title: 'Show the summary after the last step in presenter mode',
+      title: 'Show the summary after the last step',
       keys: FORWARD_KEYS,
       run: showSummary,
-      enabled: createActiveRunPredicate(canShowSummary),
+      enabled: createActiveRunPredicate(useIsSummaryOffered.getState),
     },
   }),
   // The quiz commands are listed before the commands below. If two enabled commands have the same key, the earlier one

@@ -1,8 +1,7 @@
 import { useEffect } from 'react'
 import { findById } from '../../engine/text/collections.ts'
 import { findLabById, LABS } from '../../labs/registry.ts'
-import { useLoadedRun } from '../../store/session/session.ts'
-import { useCauseExperiments } from '../../store/session/testCauses.ts'
+import { useLoadedRun, useRunWithoutCursor } from '../../store/session/session.ts'
 import { setPresenterMode, useView } from '../../store/view.ts'
 import { ProtocolLayerProvider } from '../layer/ProtocolLayerProvider.tsx'
 import { useCurrentProtocolLayer } from '../layer/useCurrentProtocolLayer.ts'
@@ -21,8 +20,7 @@ import { MinimalRunPage } from './MinimalRunPage.tsx'
 export function EmbeddedPage() {
   useUrlSync(LABS, LECTURE_URL_HANDLERS)
   const page = useView((view) => view.page)
-  const opened = useLoadedRun()
-  useCauseExperiments()
+  const opened = useRunWithoutCursor()
   const views = useLabViews(findLabById(opened?.scenario.lab))
   const layer = useCurrentProtocolLayer()
   const lab = useLabWithContents(page?.kind === 'lab' ? findLabById(page.lab) : undefined)
@@ -31,7 +29,7 @@ export function EmbeddedPage() {
   useEffect(() => {
     if (isLive) setPresenterMode(false)
   }, [isLive])
-  const link = <OpenInAppLink link={getCurrentLink()} />
+  const link = <OpenStepInAppLink />
   const home = opened ? <BackToExerciseLink opened={opened}>{link}</BackToExerciseLink> : link
   return (
     <ProtocolLayerProvider lens={layer?.lens}>
@@ -52,6 +50,12 @@ export function EmbeddedPage() {
       </MinimalRunPage>
     </ProtocolLayerProvider>
   )
+}
+
+function OpenStepInAppLink() {
+  // The link has the step.
+  useLoadedRun()
+  return <OpenInAppLink link={getCurrentLink()} />
 }
 
 /** The product name, as a link that opens the same step in the full app. */

@@ -2,14 +2,13 @@ import { ChevronLeft, ChevronRight } from 'lucide-react'
 import { type CSSProperties, type ReactNode, useEffect } from 'react'
 import { findById } from '../../engine/text/collections.ts'
 import { formatWithSeparators } from '../../engine/text/plural.ts'
-import { LogicalTimeDiagramOrChildren } from '../../features/logical-time/logicalTimeFeature.tsx'
 import { useHeadlineIfSelectionChanged } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useLoadedRun } from '../../store/session/session.ts'
+import { useCauseExperiments } from '../../store/session/analyzeMainRun.ts'
+import { useLoadedRun, useSession } from '../../store/session/session.ts'
 import { mainView, setPresenterMode, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
@@ -19,8 +18,10 @@ import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { type AppCommand, isRunActive } from '../commands/appCommand.ts'
 import { commandsWithShortcuts } from '../commands/keyCommands.ts'
 import { findCommandForKeyEvent } from '../commands/keyEvents.ts'
-import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../presenter/KeyStepScope.tsx'
+import { KeyStepTogglesProvider } from '../presenter/KeyStepScope.tsx'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
+import { LabFigure } from '../run-page/LabFigure.tsx'
+import { MainAtStep } from '../run-page/MainAtStep.tsx'
 import { CompactTimelineSlider, KeyStepProgressTrack } from '../run-page/PresenterBar.tsx'
 import { NoticeList } from '../shell/NoticeList.tsx'
 import { useApplyTheme } from '../shell/useTheme.ts'
@@ -79,68 +80,72 @@ export function MinimalRunPage({ views, home, children }: Props) {
   useEffect(() => {
     if (page === undefined) setPresenterMode(true)
   }, [page])
-  const opened = useLoadedRun()
+  const title = useSession(({ opened }) => opened?.scenario.title)
   return (
     <div className={styles.page}>
       <NoticeList onlyErrors />
-      {children ?? (opened && views && <RunView opened={opened} views={views} home={home} />)}
+      {children ?? (title !== undefined && views && <EmbedLayout {...{ title, views, home }} />)}
     </div>
   )
 }
 
-function RunView({ opened, views, home }: { opened: LoadedRun; views: LabViews; home: ReactNode }) {
-  const { cursor, length, scenario } = opened
-  const { back, forward, isAtStart } = usePlayer.getState()
-  const isKeyStepMode = useIsSteppingByKeySteps()
-  const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
-  const isAtEnd = getNextStepForPlayback(opened) <= cursor
-  const run = useInertWhileNavigating()
-  const diagramHeadline = useHeadlineIfSelectionChanged()
+function EmbedLayout({ title, views, home }: { title: string; views: LabViews; home: ReactNode }) {
+  const main = useInertWhileNavigating()
+  const length = useSession(({ opened }) => opened?.length)
   return (
     <TimelineLaneProviderContext value={views}>
-      <main ref={run} className={styles.run} data-ready="true" data-step={cursor} data-steps={length}>
-        <h1 className="visually-hidden">{scenario.title}</h1>
+      <MainAtStep ref={main} className={styles.run} data-steps={length}>
+        <h1 className="visually-hidden">{title}</h1>
         <SharedSvgDefs />
         <div className={styles.narration}>
-          <StepNarration opened={opened} headline={diagramHeadline} />
+          <StepNarration headline={useHeadlineIfSelectionChanged()} isTesting={useCauseExperiments()} />
         </div>
         <div className={styles.figure}>
           <KeyStepTogglesProvider>
-            <SessionBeforeDeliveryProvider>
-              <LogicalTimeDiagramOrChildren>
-                <views.Stage />
-              </LogicalTimeDiagramOrChildren>
-            </SessionBeforeDeliveryProvider>
+            <LabFigure views={views} />
           </KeyStepTogglesProvider>
         </div>
-        <footer className={styles.bar}>
-          <Button aria-label="Step back" title="Step back (←)" disabled={isAtStart()} onClick={back}>
-            <ChevronLeft size={22} strokeWidth={2.4} />
-          </Button>
-          <Button
-            weight="solid"
-            className={styles.forward}
-            aria-label="Step forward"
-            title="Step forward (→)"
-            disabled={isAtEnd}
-            onClick={forward}
-          >
-            <ChevronRight size={22} strokeWidth={2.4} />
-          </Button>
-          {keySteps.length > 0 ? (
-            <KeyStepProgressTrack keySteps={keySteps} cursor={cursor} />
-          ) : (
-            <>
-              <p className={styles.count} style={{ '--digits': formatWithSeparators(length).length } as CSSProperties}>
-                {/* If the remaining steps are only background events, such as heartbeats that change nothing, show the number of the last step. */}
-                <b>{formatWithSeparators(isAtEnd ? length : cursor)}</b> of {formatWithSeparators(length)}
-              </p>
-              <CompactTimelineSlider opened={opened} look={PROGRESS_STYLE} />
-            </>
-          )}
-          {home}
-        </footer>
-      </main>
+        <EmbedFooter home={home} />
+      </MainAtStep>
     </TimelineLaneProviderContext>
+  )
+}
+
+function EmbedFooter({ home }: { home: ReactNode }) {
+  const opened = useLoadedRun()
+  const isKeyStepMode = useIsSteppingByKeySteps()
+  if (opened === undefined) return null
+  const { cursor, length } = opened
+  const { back, forward, isAtStart } = usePlayer.getState()
+  const keySteps = isKeyStepMode ? keyStepsOfRun(opened) : []
+  const isAtEnd = getNextStepForPlayback(opened) <= cursor
+  return (
+    <footer className={styles.bar}>
+      <Button aria-label="Step back" title="Step back (←)" disabled={isAtStart()} onClick={back}>
+        <ChevronLeft size={22} strokeWidth={2.4} />
+      </Button>
+      <Button
+        weight="solid"
+        className={styles.forward}
+        aria-label="Step forward"
+        title="Step forward (→)"
+        disabled={isAtEnd}
+        onClick={forward}
+      >
+        <ChevronRight size={22} strokeWidth={2.4} />
+      </Button>
+      {keySteps.length > 0 ? (
+        <KeyStepProgressTrack keySteps={keySteps} cursor={cursor} />
+      ) : (
+        <>
+          <p className={styles.count} style={{ '--digits': formatWithSeparators(length).length } as CSSProperties}>
+            {/* If the remaining steps are only background events, such as heartbeats that change nothing, show the number of the last step. */}
+            <b>{formatWithSeparators(isAtEnd ? length : cursor)}</b> of {formatWithSeparators(length)}
+          </p>
+          <CompactTimelineSlider opened={opened} look={PROGRESS_STYLE} />
+        </>
+      )}
+      {home}
+    </footer>
   )
 }

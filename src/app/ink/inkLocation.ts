@@ -5,6 +5,7 @@ import { DraftStore } from '../../store/drafts/DraftStore.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../../store/session/session.ts'
+import { isSummaryOpen } from '../../store/summary.ts'
 import { mainView } from '../../store/view.ts'
 import { combineCleanups } from '../../ui/dom/listenToWindow.ts'
 import { findKeyStepOfScreen } from '../lecture/lectureScreens.ts'
@@ -46,8 +47,7 @@ export function keepInkThroughRename(rename: () => void): void {
 }
 
 function nameStepOfRun(run: LoadedRun): string {
-  const isSummary = mainView.getState().pane === 'Summary'
-  return `${nameBranch(run)}/${isSummary ? 'summary' : (usePlayer.getState().targetStep ?? run.cursor)}`
+  return `${nameBranch(run)}/${isSummaryOpen() ? 'summary' : (usePlayer.getState().targetStep ?? run.cursor)}`
 }
 
 /** Returns undefined while the next screen loads. */

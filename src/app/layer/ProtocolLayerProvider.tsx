@@ -2,7 +2,7 @@ import { type ReactNode, useMemo } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { StackLayerView } from '../../store/layerLens.ts'
 import { deriveReadOnlyStore } from '../../store/runStore.ts'
-import { mainSession, SessionStoreContext, useLoadedRun } from '../../store/session/session.ts'
+import { getRunOfMainSession, mainSession, SessionStoreContext } from '../../store/session/session.ts'
 import { createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { NodeMenusInStackLayerContext } from '../../ui/stage/stackLayerContext.ts'
 
@@ -26,17 +26,18 @@ export function ProtocolLayerProvider({ lens, children }: ProtocolLayerProviderP
         : mainSession,
     [lens],
   )
-  const wholeRun = useLoadedRun()
   const layerContext = useMemo(
     () =>
-      lens &&
-      wholeRun && {
-        menuOf: (node: Address) =>
-          lens
-            .actionsAt(node, wholeRun)
-            .map(({ label, action, steps }) => createActionMenuItem(label, 'Affects all layers', action, steps)),
+      lens && {
+        menuOf(node: Address) {
+          const wholeRun = getRunOfMainSession()
+          const actions = wholeRun ? lens.actionsAt(node, wholeRun) : []
+          return actions.map(({ label, action, steps }) =>
+            createActionMenuItem(label, 'Affects all layers', action, steps),
+          )
+        },
       },
-    [lens, wholeRun],
+    [lens],
   )
   return (
     <SessionStoreContext value={layerSession}>

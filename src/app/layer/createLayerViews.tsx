@@ -33,6 +33,7 @@ export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: La
     ...layerLabViews,
     ...(!lens.hasBars && { bars: undefined }),
     QuickSettings: undefined,
+    formatViolation: undefined,
     hiddenProperties: () => lens.hidden,
     Parameters: () => (
       <Whole>

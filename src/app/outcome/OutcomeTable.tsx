@@ -1,8 +1,9 @@
 import type { ReactNode } from 'react'
-import { sentenceToText } from '../../engine/record/stepNote.ts'
-import { LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
-import type { CauseExperiment } from '../../narration/causes/experiment.ts'
-import { MISSING_VALUE_TEXT, type OutcomeTableContent } from '../../narration/causes/outcomeTable.ts'
+import {
+  MISSING_VALUE_TEXT,
+  type OutcomeColumn,
+  type OutcomeTableContent,
+} from '../../narration/causes/outcomeTable.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { Table } from '../../ui/table/Table.tsx'
@@ -19,31 +20,27 @@ interface OutcomeTableProps extends OutcomeTableContent {
   readonly renderNumber?: ((row: number) => ReactNode) | undefined
 }
 
-const formatFullTitle = ({ changes }: CauseExperiment) =>
-  `Without ${LIST_WITHOUT_SERIAL_COMMA.format(changes.map(({ name }) => sentenceToText(name)))}`
-
 /** The values at the end of the user's run, beside those of the runs without each change. */
 export function OutcomeTable({ opened, rows, columns, renderNumber }: OutcomeTableProps) {
-  const showRun = (column: number, experiment: CauseExperiment) => {
+  const showRun = (column: number, { fullTitle, scenario }: OutcomeColumn) => {
     const differing = rows.filter(({ cells }) => ![undefined, MISSING_VALUE_TEXT].includes(cells[column]))
     const values = differing.slice(0, MAX_VALUES_IN_COMPARISON).map(({ label, cells }) => `${label}: ${cells[column]}`)
-    const result = [formatFullTitle(experiment), ...values].join('. ')
+    const result = [fullTitle, ...values].join('. ')
     void import('../compare/openComparison.ts').then(
-      ({ compareWithRepeatedRun }) =>
-        compareWithRepeatedRun(opened, experiment.repeated.scenario, formatFullTitle(experiment), result),
+      ({ compareWithRepeatedRun }) => compareWithRepeatedRun(opened, scenario, fullTitle, result),
       () => showLoadErrorNotice('the comparison'),
     )
   }
-  const titles = columns.map(({ title, experiment }) => ({
-    title: <span title={formatFullTitle(experiment)}>{title}</span>,
+  const titles = columns.map(({ title, fullTitle }) => ({
+    title: <span title={fullTitle}>{title}</span>,
   }))
   const footer = (
     <tfoot className="screen-only">
       <tr>
         <td colSpan={2} />
-        {columns.map(({ title, experiment }, i) => (
+        {columns.map((column, i) => (
           <td key={i}>
-            <button type="button" aria-label={`Show this run: ${title}`} onClick={() => showRun(i, experiment)}>
+            <button type="button" aria-label={`Show this run: ${column.title}`} onClick={() => showRun(i, column)}>
               Show this run
             </button>
           </td>

@@ -4,7 +4,7 @@ import { isBlankScenarioName } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useIsStudying, useLectureTask } from '../../store/presentedStop.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf, type RunWithoutCursor } from '../../store/session/openRun.ts'
 import { mainSession } from '../../store/session/session.ts'
 import { isInLecture, returnToLectureScreen, useLecture } from '../lecture/lectureStore.ts'
 import { discardSettingChanges } from '../presenter/settingChanges.ts'
@@ -14,13 +14,12 @@ import { describeChangesOfRun } from './describeChanges.ts'
 import { ReturnStrip } from './ReturnStrip.tsx'
 
 /** Shows the user's changes or the question that the screen answers, and leads back to the lesson. */
-export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
+export function WhatIfStrip({ opened }: { opened?: RunWithoutCursor }) {
   const asked = useAskedQuestion()
   const task = useLectureTask()
   const lectureNoun = useIsStudying() ? 'chapter' : 'lecture'
   const isLecture = useLecture(isInLecture)
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the changes do not depend on the cursor
-  const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened?.recording, opened?.isRecording]) // oxlint-disable-line react-hooks/exhaustive-deps
+  const changes = useMemo(() => opened && describeChangesOfRun(opened), [opened])
   if (task !== undefined || (asked === undefined && changes === undefined)) return null
   const hasLesson = asked?.lessonPath ?? opened?.source.builtIn ?? (opened && findLessonToReturnTo(opened))
   // The user's own run takes the place of the lesson.
@@ -52,12 +51,12 @@ export function WhatIfStrip({ opened }: { opened?: LoadedRun }) {
 }
 
 /** A branch of the user's own code leads back to the run of that code, because the lesson would replace the code. */
-function findLessonToReturnTo({ protocol, scenario, branch }: LoadedRun): string | undefined {
+function findLessonToReturnTo({ protocol, scenario, branch }: RunWithoutCursor): string | undefined {
   const lesson = getCachedBuiltInScenario(scenario.basedOn)
   return branch > 0 && lesson && hasEditedCode(protocol, scenario, lesson) ? undefined : scenario.basedOn
 }
 
-function returnToOriginalRun(opened: LoadedRun): void {
+function returnToOriginalRun(opened: RunWithoutCursor): void {
   const { scenario, tree, branch } = opened
   const lesson = findLessonToReturnTo(opened)
   if (lesson !== undefined) {

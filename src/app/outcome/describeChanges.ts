@@ -14,7 +14,7 @@ import {
 import { findActionsAddedByUser, isBlankScenarioName } from '../../narration/story/finishedRun.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { findChangedScenarioOfStop } from '../../store/player/lectureKeySteps.ts'
-import { builtInScenarioNameOf, type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf, type RunWithoutCursor, scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { describeUserAction, labelOfMessage } from '../../ui/timeline/actionText.ts'
 import { ACTION_VERBS_IN_PAST_TENSE, describeRequest } from './actionPhrases.ts'
 
@@ -22,7 +22,7 @@ const MAX_NAMED_CHANGES = 3
 const MAX_NAMED_NODES = 3
 
 /** Says how the user has changed a lesson, such as "you crashed node 58". Returns undefined for an unchanged run. */
-export function describeChangesOfRun(opened: LoadedRun): string | undefined {
+export function describeChangesOfRun(opened: RunWithoutCursor): string | undefined {
   const { protocol, branch } = opened
   const scenario = scenarioOfCurrentBranch(opened)
   const builtIn = getCachedBuiltInScenario(builtInScenarioNameOf(opened))
@@ -57,7 +57,7 @@ export function describeChangesOfRun(opened: LoadedRun): string | undefined {
   return `you ${named.length === 0 ? 'changed the scenario' : LIST_WITHOUT_SERIAL_COMMA.format(named)}${instead}`
 }
 
-function describeAction(action: ScenarioAction, { protocol, recording }: LoadedRun): string {
+function describeAction(action: ScenarioAction, { protocol, recording }: RunWithoutCursor): string {
   const request = describeRequest(action)
   const verb = ACTION_VERBS_IN_PAST_TENSE[action.do]
   if (request || !verb) return request ?? `chose “${describeUserAction(action, protocol, recording)}”`

@@ -1,15 +1,11 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
-import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import type { SuggestedLessonExperiment } from '../../labs/lesson.ts'
 import { editConfigAndShowLastStep, editScenarioAndShowLastStep } from '../../labs/showOutcome.ts'
-import type { FinishedRun, SuggestedChange } from '../../narration/story/labStory.ts'
-import { getOrCompute } from '../../protocols/collections.ts'
 import { switchSteppingMode, usePlayer } from '../../store/player/player.ts'
-import { conclusionOf } from '../../store/session/conclusionOf.ts'
+import { analysisOf } from '../../store/session/conclusionOf.ts'
 import { findContinuation } from '../../store/session/continueRun.ts'
-import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
@@ -27,13 +23,8 @@ const play = (actions: readonly ScenarioAction[]) => () => {
   usePlayer.getState().resume()
 }
 
-// A story tests its suggestion in further simulations, and the summary renders several times.
-const suggestions = new WeakMap<FinishedRun, { suggested: SuggestedChange | undefined }>()
-const problems = new WeakMap<FinishedRun, readonly BlockedWorkExplanation[]>()
-
 /** Returns one thing to try at the end of a run: letting it go on, the story's suggestion, or a repair. */
 export function suggestNextChange(opened: LoadedRun, views: LabViews): SuggestedLessonExperiment | undefined {
-  const { story, progress } = opened.protocol
   const continuation = findContinuation(opened)
   if (continuation !== undefined)
     return {
@@ -42,8 +33,8 @@ export function suggestNextChange(opened: LoadedRun, views: LabViews): Suggested
       measure: undefined,
       run: play([continuation]),
     }
-  const run = finishedRunOf(opened)
-  const { suggested } = getOrCompute(suggestions, run, () => ({ suggested: story?.suggest?.(run) }))
+  const { next, toldValues } = analysisOf(opened) ?? {}
+  const { suggested, stuck } = next ?? {}
   if (suggested !== undefined) {
     const { question, label, measure } = suggested
     if ('actions' in suggested) return { question, label, measure, run: play(suggested.actions) }
@@ -58,11 +49,10 @@ export function suggestNextChange(opened: LoadedRun, views: LabViews): Suggested
     }
     return { question, label, measure, run: () => editConfigAndShowLastStep('the settings', suggested.config) }
   }
-  const [stuck] = getOrCompute(problems, run, () => progress?.stuck?.(run.end, run.scenario) ?? [])
   if (stuck === undefined) return undefined
   const question = `${sentenceToText(stuck.says).replace(/[.]?$/, '.')} Does the following change solve this problem?`
   // The remedy is about the failure that the conclusion tells.
-  const measure = conclusionOf(opened)?.statements.findLast(({ value }) => value.isBad)?.value.id
+  const measure = toldValues?.findLast(({ isBad }) => isBad)?.id
   const { remedy } = stuck
   return views.remedy?.(opened) ?? (remedy && { question, label: remedy.label, measure, run: play(remedy.actions) })
 }

@@ -1,12 +1,13 @@
 import { useEffect } from 'react'
+import { useAtCursor } from '../../store/player/atCursor.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
+import type { LoadedRun, RunWithoutCursor } from '../../store/session/openRun.ts'
 import { markLessonFinished } from './studyProgress.ts'
 
 /** Records a built-in run when the student reaches its last key step or its end, and a challenge when it is solved. */
-export function useMarkLessonFinished(opened: LoadedRun | undefined): void {
-  const finishedLesson = opened && hasWatchedToEnd(opened) ? opened.source.builtIn : undefined
+export function useMarkLessonFinished(opened: RunWithoutCursor | undefined): void {
+  const finishedLesson = useAtCursor((now) => (opened && hasWatchedToEnd(now) ? now.source.builtIn : undefined))
   useEffect(() => {
     if (finishedLesson !== undefined) markLessonFinished(finishedLesson)
   }, [finishedLesson])

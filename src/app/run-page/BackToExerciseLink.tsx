@@ -1,6 +1,6 @@
 import { ArrowLeft } from 'lucide-react'
 import type { ReactNode } from 'react'
-import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf, type RunWithoutCursor } from '../../store/session/openRun.ts'
 import { findPageThatOpenedRun } from '../../store/url/runOrigin.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -13,7 +13,7 @@ const LABELS = { problem: 'Back to the problem', exercise: 'Back to the exercise
  * If a practice problem, an exercise or a live system opened this run, adds a button before `children` that returns to
  * that page. In presenter mode, only a live system has the button.
  */
-export function BackToExerciseLink({ opened, children }: { opened: LoadedRun; children: ReactNode }) {
+export function BackToExerciseLink({ opened, children }: { opened: RunWithoutCursor; children: ReactNode }) {
   const presenting = useIsPresenting()
   const origin = builtInScenarioNameOf(opened) === undefined ? findPageThatOpenedRun(opened.scenario) : undefined
   if (origin === undefined || (presenting && origin.kind !== 'live')) return children

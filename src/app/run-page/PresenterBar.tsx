@@ -7,8 +7,7 @@ import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
-import { useRunSummaryAvailability } from '../../store/summary.ts'
-import { useView } from '../../store/view.ts'
+import { useIsSummaryOffered } from '../../store/summary.ts'
 import { useMeasuredSize } from '../../ui/hooks/useElementSize.ts'
 import { DEFAULT_TIMELINE_PLOT_SIZE, useStepAxis, useTimelineMarkers } from '../../ui/timeline/axisHooks.ts'
 import { KeyStepProgressDots } from '../../ui/timeline/scrubber/KeyStepProgressDots.tsx'
@@ -27,8 +26,7 @@ export function PresenterBar() {
   const opened = useLoadedRun()
   const mode = useSteppingMode()
   const isInLecture = useCurrentLectureStopStore((stop) => stop.topic !== undefined)
-  const isSummaryAvailable = useRunSummaryAvailability(({ isAvailable }) => isAvailable)
-  const isSummaryOpen = useView((view) => view.pane === 'Summary')
+  const offersSummary = useIsSummaryOffered()
   if (opened === undefined) return <PresenterFooter />
   const { cursor, length } = opened
   const player = usePlayer.getState()
@@ -55,7 +53,7 @@ export function PresenterBar() {
         )
       }
       canGoBack={isInLecture || !player.isAtStart()}
-      canGoForward={!isAtEnd || (isSummaryAvailable && !isSummaryOpen)}
+      canGoForward={!isAtEnd || offersSummary}
       data-step={cursor}
       data-steps={length}
       data-branch={opened.branch}

@@ -8,6 +8,8 @@ import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import { currentConclusion, getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
+import { useRunAnalysis } from '../../store/session/analyzeMainRun.ts'
+import { analysisOf } from '../../store/session/conclusionOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { performActionsAndPlay } from '../../store/session/performAction.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -17,7 +19,8 @@ import styles from './RunFailureNotice.module.css'
 interface StuckRunNoticeProps {
   opened: LoadedRun
   views: LabViews
-  presenting?: boolean
+  /** Whether the remedy is named in the text, for an audience, instead of on a button. */
+  namesRemedy?: boolean | undefined
   /** The label of a button nearby, which the notice does not repeat. */
   offeredRemedy?: string
   /** Set if the summary or the lesson says the same. A live region that appears with its text would not be announced. */
@@ -34,7 +37,7 @@ export function RunFailureNotice(props: StuckRunNoticeProps) {
   return <NoticeOfLab key={props.views.useHidesVerdicts?.name} {...props} />
 }
 
-function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }: StuckRunNoticeProps) {
+function NoticeOfLab({ opened, views, namesRemedy, offeredRemedy, isSpokenOnly }: StuckRunNoticeProps) {
   const { useHidesVerdicts = () => false } = views
   const hidesVerdicts = useHidesVerdicts()
   const { frame, recording, protocol, tree, branch, cursor } = opened
@@ -45,7 +48,7 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }:
     () => (complete ? protocol.progress?.userCodeFailure?.(recording.frame(length)) : undefined),
     [complete, protocol, recording, length],
   )
-  // A conclusion already states every problem, and the search for a remedy takes further simulations.
+  // A conclusion already states every problem.
   const hasConclusion = currentConclusion(opened) !== undefined
   const atEnd = useMemo(
     () => (isAtEnd && !hasConclusion ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
@@ -60,10 +63,13 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }:
   const isKeyStepMode = useIsSteppingByKeySteps()
   const repeatsHeadline = isKeyStepMode && violation === undefined && getHeadlineForUserCodeError(opened) !== undefined
   const labRemedy = first && views.remedy?.(opened)
-  const remedy = labRemedy ?? first?.remedy
+  const needsSearch = first !== undefined && userError === undefined && !labRemedy && !isSpokenOnly
+  const isSearching = useRunAnalysis(needsSearch)
+  const found = userError ? userError.remedy : needsSearch ? analysisOf(opened)?.next?.stuck?.remedy : undefined
+  const remedy = labRemedy ?? (first && found)
   const applyRemedy = () => {
-    if (labRemedy) return labRemedy.run()
-    if (first?.remedy) performActionsAndPlay(first.remedy.actions)
+    if (labRemedy) labRemedy.run()
+    else if (found) performActionsAndPlay(found.actions)
   }
   if (hasConclusion)
     return (
@@ -75,17 +81,22 @@ function NoticeOfLab({ opened, views, presenting, offeredRemedy, isSpokenOnly }:
     )
   return (
     // Always mounted, because screen readers announce only additions to an existing live region.
-    <div className={styles.stuck} role="status" data-stuck={isSpokenOnly ? undefined : (first || violation) && 'true'}>
+    <div
+      className={styles.stuck}
+      role="status"
+      aria-busy={isSearching || undefined}
+      data-stuck={isSpokenOnly ? undefined : (first || violation) && 'true'}
+    >
       {(first || violation) && (
         <p className={repeatsHeadline || isSpokenOnly ? 'visually-hidden' : undefined}>
           {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
           {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
           {others.length > 0 &&
             ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
-          {presenting && remedy && ` ${remedy.label}.`}
+          {namesRemedy && remedy && ` ${remedy.label}.`}
         </p>
       )}
-      {!presenting && !isSpokenOnly && remedy && remedy.label !== offeredRemedy && (
+      {!namesRemedy && !isSpokenOnly && remedy && remedy.label !== offeredRemedy && (
         <Button className={styles.remedy} onClick={applyRemedy}>
           {remedy.label}
         </Button>

@@ -3,12 +3,12 @@ import { findCourseTopicOfScenario, formatTopicPath } from '../../labs/topics.ts
 import { hasEditedCode } from '../../narration/story/editDescription.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
-import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
+import { builtInScenarioNameOf, type RunWithoutCursor } from '../../store/session/openRun.ts'
 import { TopicLink } from '../../ui/page/TopicLink.tsx'
 import styles from './TopicBreadcrumb.module.css'
 
 /** The line above the narration, such as "Chord · Finger tables". */
-export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lessons: LabLessons | undefined }) {
+export function TopicBreadcrumb({ opened, lessons }: { opened: RunWithoutCursor; lessons: LabLessons | undefined }) {
   const lectureTopic = useCurrentLectureStopStore((stop) => stop.topic)
   if (lectureTopic !== undefined)
     return (
@@ -30,7 +30,7 @@ export function TopicBreadcrumb({ opened, lessons }: { opened: LoadedRun; lesson
 }
 
 /** Returns the name of the built-in scenario that the run is based on, unless the user has edited its code. */
-function findLessonName(opened: LoadedRun): string | undefined {
+function findLessonName(opened: RunWithoutCursor): string | undefined {
   const name = builtInScenarioNameOf(opened)
   const original = getCachedBuiltInScenario(name)
   const { protocol, scenario } = opened

@@ -3,13 +3,13 @@ import { unreachedKeyStepWarnings } from '../../engine/record/keySteps.ts'
 import { unknownCheckPathWarnings } from '../../engine/record/misspelledPaths.ts'
 import { hasSameKeyStepsAsBuiltIn } from '../../store/loading/builtInScenarios.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showInfoNotice } from '../../store/notices.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
+import type { RunWithoutCursor } from '../../store/session/openRun.ts'
 
 /**
  * Warns the author of a scenario if some of its key steps never occur in the run, or have misspelled checks. There is
  * no warning if the user has changed the run or if a user's function fails, because missing key steps are then normal.
  */
-export function useUnreachedKeyStepWarning(opened: LoadedRun | undefined): void {
+export function useUnreachedKeyStepWarning(opened: RunWithoutCursor | undefined): void {
   const isChecked = opened !== undefined && opened.branch === 0 && opened.recording.complete
   const recording = isChecked ? opened.recording : undefined
   const scenario = opened?.scenario

@@ -1,11 +1,12 @@
 import { CircleCheck, Code, type LucideIcon, Table2, Waypoints } from 'lucide-react'
-import { memo, type Ref } from 'react'
+import { memo } from 'react'
 import { useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import { closePanel } from '../../store/panel.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { chooseSidePane, type SidePanelToggle, toggleOfPane } from '../../store/sidebar.ts'
 import { useIsNodeSelected } from '../../store/view.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
+import { useViolationCount } from './invariantReports.tsx'
 import styles from './PanelToggles.module.css'
 
 const TOGGLES: readonly (readonly [id: SidePanelToggle | 'Messages', label: string, Icon: LucideIcon])[] = [
@@ -18,13 +19,13 @@ const TOGGLES: readonly (readonly [id: SidePanelToggle | 'Messages', label: stri
 interface Props {
   readonly panes: readonly SidebarPane[]
   readonly open: SidebarPane | undefined
-  /** Receives the element in which the number of violated invariants is rendered. */
-  readonly badgeRef: Ref<HTMLSpanElement>
+  readonly showsMessages: boolean
+  /** Whether the page has space for only one of the side panel and the drawer. */
+  readonly hasOnePanel: boolean
 }
 
 /** The buttons that open and close the side panel and the Messages drawer. */
-export const PanelToggles = memo(function PanelToggles({ panes, open, badgeRef }: Props) {
-  const showsMessages = usePreferences((preferences) => preferences.showsMessages)
+export const PanelToggles = memo(function PanelToggles({ panes, open, showsMessages, hasOnePanel }: Props) {
   // The panes would reveal the answer to a Predict question.
   const isPredicting = useIsInPredictMode()
   const hasSelection = useIsNodeSelected()
@@ -36,27 +37,38 @@ export const PanelToggles = memo(function PanelToggles({ panes, open, badgeRef }
         if (id !== 'Messages' && pane === undefined) return null
         const isOpen = pane ? open !== undefined && toggleOfPane(open.id) === id : showsMessages
         const toggle = () => {
-          if (pane === undefined) usePreferences.setState({ showsMessages: !isOpen })
-          else {
-            closePanel()
-            chooseSidePane(isOpen ? 'closed' : pane.id)
-          }
+          if (pane === undefined || hasOnePanel) usePreferences.setState({ showsMessages: !pane && !isOpen })
+          if (pane === undefined && (!hasOnePanel || isOpen)) return
+          closePanel()
+          chooseSidePane(pane && !isOpen ? pane.id : 'closed')
         }
         return (
           <button
             key={id}
             type="button"
             aria-pressed={isOpen}
-            disabled={isPredicting && pane !== undefined}
+            disabled={isPredicting && (pane !== undefined || hasOnePanel)}
             onClick={toggle}
             data-toggle={id}
           >
             <Icon size={16} />
             <span className={styles.label}>{label}</span>
-            {id === 'Checks' && <span ref={badgeRef} className={styles.badge} />}
+            {id === 'Checks' && <ViolationCount />}
           </button>
         )
       })}
     </div>
   )
 })
+
+function ViolationCount() {
+  const count = useViolationCount()
+  return (
+    count > 0 && (
+      <span className={styles.badge}>
+        {count}
+        <span className="visually-hidden"> violated</span>
+      </span>
+    )
+  )
+}

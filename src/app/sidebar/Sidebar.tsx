@@ -1,7 +1,7 @@
 import { X } from 'lucide-react'
-import { type ReactNode, type Ref, useEffect, useRef } from 'react'
+import { type ReactNode, useEffect, useRef } from 'react'
 import { chooseSidePane, revealPane, toggleOfPane, useSidebar } from '../../store/sidebar.ts'
-import { useChosenNode, useIsPresenting } from '../../store/view.ts'
+import { useChosenNode } from '../../store/view.ts'
 import { IconButton } from '../../ui/controls/IconButton.tsx'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { FeatureSlot } from '../../ui/slots.tsx'
@@ -14,16 +14,17 @@ interface Props {
   readonly panes: readonly SidebarPane[]
   /** The pane to show. If it is not one of `panes`, it belongs to a feature and has its own heading. */
   readonly open: SidebarPane | undefined
-  /** Receives the element in which a violated invariant is reported. */
-  readonly alertRef: Ref<HTMLDivElement>
+  /** Whether a pane has its tabs and a Close button. */
+  readonly hasHeader: boolean
+  /** Stays at the bottom of every pane of the lab, except the Invariants pane. */
+  readonly alert: ReactNode
   /** The summary card, at the end of a run. */
   readonly summary: ReactNode
 }
 
 /** The panel beside the figure, or below it on a narrow screen. It shows one pane at a time. */
-export function Sidebar({ panes, open, alertRef, summary }: Props) {
-  const presenting = useIsPresenting()
-  const toggle = open && !presenting && panes.includes(open) ? toggleOfPane(open.id) : undefined
+export function Sidebar({ panes, open, hasHeader, alert, summary }: Props) {
+  const toggle = open && hasHeader && panes.includes(open) ? toggleOfPane(open.id) : undefined
   return (
     <aside className={styles.sidebar} aria-label="Code, state and invariants">
       {summary && (
@@ -38,7 +39,7 @@ export function Sidebar({ panes, open, alertRef, summary }: Props) {
         </div>
       )}
       {toggle === 'State' && open?.id !== 'Goal' && <FeatureSlot name="SidebarFooter" />}
-      {toggle && toggle !== 'Checks' && <div ref={alertRef} className={styles.alert} />}
+      {toggle && toggle !== 'Checks' && <div className={styles.alert}>{alert}</div>}
     </aside>
   )
 }

@@ -5,10 +5,10 @@ import { sentenceToText } from '../../engine/record/stepNote.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import type { Lesson, LessonLink } from '../../labs/lesson.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
-import { conclusionOf, outcomeTableOf } from '../../store/session/conclusionOf.ts'
+import { useRunAnalysis } from '../../store/session/analyzeMainRun.ts'
+import { analysisOf, conclusionOf, outcomeTableOf } from '../../store/session/conclusionOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
-import { useCauseExperiments } from '../../store/session/testCauses.ts'
 import { findPageThatOpenedRun } from '../../store/url/runOrigin.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -43,16 +43,15 @@ export function SummaryCard(props: SummaryCardProps) {
 
 function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: LoadedRun; views: LabViews }) {
   const answer = useAskedQuestion()?.answer
-  const { summary, isOutcome, suggestion, next, related, isLesson, hasConclusion } = useMemo(
+  const { summary, isOutcome, suggestion, next, related, hasConclusion } = useMemo(
     () => buildCardContent(opened, views),
     [opened, views],
   )
-  const isTesting = useCauseExperiments(hasConclusion)
+  const isTesting = useRunAnalysis(hasConclusion)
   const idea = answer ?? summary
-  // On a phone, the table and a lesson's summary would leave too little height for the figure, so they open on demand.
+  // On a phone, the table would leave too little height for the figure, so it opens on demand.
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const isPhone = useMediaQuery(BREAKPOINTS.phone)
-  const isFolded = isPhone && isLesson && !answer
   const isInSidebar = useSummaryContainerStore(({ element }) => element === null)
   // On a phone, the main button replaces Next, which has no step left to go to.
   const dock = useNextButtonSlot(({ element }) => (isPhone && isInSidebar ? element : null))
@@ -66,7 +65,6 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
         'data-suggestion': true,
       }
     : onward
-  const notice = hasNotice && <RunFailureNotice opened={opened} views={views} offeredRemedy={suggestion?.label} />
   return (
     <section
       className={styles.card}
@@ -74,19 +72,12 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
       data-summary={isOutcome ? 'outcome' : 'lesson'}
       aria-busy={isTesting || undefined}
     >
-      {idea &&
-        (isFolded ? (
-          <details className={styles.facts}>
-            <summary>Summary of the lesson</summary>
-            <p className={styles.idea}>{idea}</p>
-            {notice}
-          </details>
-        ) : (
-          <>
-            <h2>{answer ? 'Answer' : 'Summary'}</h2>
-            <p className={styles.idea}>{idea}</p>
-          </>
-        ))}
+      {idea && (
+        <>
+          <h2>{answer ? 'Answer' : 'Summary'}</h2>
+          <p className={styles.idea}>{idea}</p>
+        </>
+      )}
       {hasConclusion && !isOutcome && outcomeTableOf(opened).columns.length > 0 && (
         <OutcomeTableButton opened={opened} />
       )}
@@ -100,7 +91,7 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
           ))}
         </p>
       )}
-      {!(idea && isFolded) && notice}
+      {hasNotice && <RunFailureNotice opened={opened} views={views} offeredRemedy={suggestion?.label} />}
       {isOutcome &&
         (isNarrow ? (
           <div>
@@ -138,19 +129,19 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
 function buildCardContent(opened: LoadedRun, views: LabViews) {
   const lesson: Partial<Lesson> = views.lessons ? getRunSummaryTexts(opened, views.lessons) : {}
   if (lesson.summary !== undefined)
-    return { ...lesson, isOutcome: false, isLesson: true, hasConclusion: currentConclusion(opened) !== undefined }
+    return { ...lesson, isOutcome: false, hasConclusion: currentConclusion(opened) !== undefined }
   const written = findWrittenReplaySummary(opened)
-  if (written !== undefined) return { summary: written, isOutcome: false, isLesson: false, hasConclusion: false }
+  if (written !== undefined) return { summary: written, isOutcome: false, hasConclusion: false }
+  const analysis = analysisOf(opened)
   // The conclusion is normally the headline. It moves to the card if an author has written the last headline.
   const conclusion = currentConclusion(opened) ? undefined : conclusionOf(opened)
   return {
-    summary: conclusion && sentenceToText(conclusion.says),
+    summary: conclusion && sentenceToText(analysis ? conclusion.says : conclusion.opening),
     isOutcome: !conclusion && outcomeTableOf(opened).rows.length > 0,
-    suggestion: suggestNextChange(opened, views) ?? lesson.suggestion,
+    suggestion: suggestNextChange(opened, views) ?? (analysis?.next && lesson.suggestion),
     // A replay leads back to its live system, and not on to another topic.
     next: findPageThatOpenedRun(opened.scenario)?.kind === 'live' ? undefined : lesson.next,
     related: undefined,
-    isLesson: false,
     hasConclusion: true,
   }
 }

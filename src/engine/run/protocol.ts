@@ -38,7 +38,7 @@ export interface PseudocodeLine {
 export interface BlockedWorkExplanation<Action extends ScenarioAction = ScenarioAction> {
   /** Explains what is blocked and why: "8 does not know 10 yet". */
   readonly says: Sentence
-  /** The actions that would unblock the work. Absent if nothing can. */
+  /** The actions that would unblock the work. Absent if nothing can. Reading it can start further simulations. */
   readonly remedy?: {
     /** The button label, such as "Stabilize 8". */
     readonly label: string

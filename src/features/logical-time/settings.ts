@@ -1,5 +1,6 @@
 import type { LogicalTimeSettingsOfKeyStep } from '../../engine/scenario/scenario.ts'
-import { useDisplayedKeyStep } from '../../store/player/useDisplayedKeyStep.ts'
+import { useAtCursor } from '../../store/player/atCursor.ts'
+import { findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, useSession } from '../../store/session/session.ts'
 import { revealPane, useSidebar } from '../../store/sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, useView } from '../../store/view.ts'
@@ -43,7 +44,7 @@ export function closeLogicalTime(): void {
 
 /** Returns the settings of the displayed key step, if it has any. */
 export function useLogicalTimeSettingsOfKeyStep(): LogicalTimeSettings | undefined {
-  return useDisplayedKeyStep()?.definition.logical_time
+  return useAtCursor((opened, player) => findDisplayedKeyStep(opened, player)?.definition.logical_time)
 }
 
 /**

@@ -1,8 +1,8 @@
 import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
+import { InvariantAlert } from '../../ui/invariants/InvariantAlert.tsx'
 import { InvariantRow, putFailingInvariantsFirst } from '../../ui/invariants/InvariantRow.tsx'
 import { InvariantStatusIcon } from '../../ui/invariants/InvariantStatusIcon.tsx'
-import { InvariantSummary } from '../../ui/invariants/InvariantSummary.tsx'
-import type { InvariantListProps, RunPageFeature } from '../../ui/slots.tsx'
+import type { FeaturePropsBySlotName, InvariantListProps, RunPageFeature } from '../../ui/slots.tsx'
 import styles from './FinalVerdictIcons.module.css'
 import { ModelCheckButton } from './ModelCheckButton.tsx'
 import { getCounterexampleFromReport, useModelCheckStore } from './modelCheckStore.ts'
@@ -22,8 +22,15 @@ const ModelCheckPanel = createOnDemandPanel(
  */
 export const modelCheckFeature: RunPageFeature = {
   InvariantList: CheckableInvariantList,
+  SidebarAlert: AlertWithChangedVerdicts,
   ListingLineMenu: PseudocodeMutationMenu,
   tryIt: TRY_IT_ENTRIES_FOR_MODEL_CHECKER,
+}
+
+function AlertWithChangedVerdicts({ opened, rows }: FeaturePropsBySlotName['SidebarAlert']) {
+  const ends = useVerdictsChangedByMutation(opened)
+  const failing = rows.filter(({ isRelevant }, i) => isRelevant && ends?.[i]?.changed.holds === false)
+  return <InvariantAlert rows={rows} failingWithChangedCode={failing} />
 }
 
 /** While the user model-checks an invariant, the list shows only that invariant and the result of the check. */
@@ -34,14 +41,13 @@ function CheckableInvariantList({ opened, rows }: InvariantListProps) {
   const ends = checked === undefined ? changes : undefined
   // List an invariant first if the user's code changes affect its verdict.
   const sorted = rows
-    .map((row, i) => ({ ...row, end: ends?.[i], failsWithChangedCode: ends?.[i]?.changed.holds === false }))
+    .map((row, i) => ({ ...row, end: ends?.[i] }))
     .sort((a, b) => Number(b.end !== undefined) - Number(a.end !== undefined))
   const relevant = putFailingInvariantsFirst(sorted.filter(({ isRelevant }) => isRelevant))
   const shown =
     checked === undefined || showsAll ? relevant : sorted.filter(({ property }) => property.name === checked)
   return (
     <>
-      <InvariantSummary rows={relevant} />
       {ends && <FinalVerdictHeader isSame={shown.every(({ end }) => end === undefined)} />}
       {shown.map(({ end, ...row }) => (
         <InvariantRow

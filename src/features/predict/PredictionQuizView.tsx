@@ -1,4 +1,5 @@
 import { createPortal } from 'react-dom'
+import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import type { FeaturePropsBySlotName } from '../../ui/slots.tsx'
@@ -21,7 +22,10 @@ export function PredictionQuizView({
   questionGenerators,
   figure,
   sidebarClass,
-}: FeaturePropsBySlotName['PageOverlay'] & { questionGenerators: readonly QuizQuestionGenerator[] }) {
+}: FeaturePropsBySlotName['PageOverlay'] & {
+  opened: LoadedRun
+  questionGenerators: readonly QuizQuestionGenerator[]
+}) {
   const quiz = useQuiz(opened, questionGenerators)
   const presenting = useIsPresenting()
   return (

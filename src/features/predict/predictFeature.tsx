@@ -2,7 +2,7 @@ import { use, useEffect, useState } from 'react'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
-import { mainSession } from '../../store/session/session.ts'
+import { mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
 import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
@@ -11,7 +11,11 @@ import type { LabQuizQuestionLoader, QuizQuestionGenerator } from './question.ts
 
 /** Predict mode: hides the steps after the current one, and asks the user what the next step does. */
 export const predictionQuizFeature: RunPageFeature = {
-  PageOverlay: (props) => !props.opened.frame.revealsFuture && <LazyPredictView {...props} />,
+  PageOverlay: PredictOverlay,
+}
+
+function PredictOverlay(props: FeaturePropsBySlotName['PageOverlay']) {
+  return useSession(({ opened }) => opened?.frame.revealsFuture === false) && <LazyPredictView {...props} />
 }
 
 /**
@@ -21,6 +25,7 @@ export const predictionQuizFeature: RunPageFeature = {
 function LazyPredictView(props: FeaturePropsBySlotName['PageOverlay']) {
   const loadQuestions = (use(TimelineLaneProviderContext) as (TimelineLaneProvider & LabQuizQuestionLoader) | undefined)
     ?.loadQuestions
+  const opened = useLoadedRun()
   const isCovered = useCurrentPanel(({ id }) => id !== undefined)
   const [loaded, setLoaded] = useState<
     { View: typeof PredictionQuizView; generators: readonly QuizQuestionGenerator[] } | 'failed'
@@ -33,8 +38,9 @@ function LazyPredictView(props: FeaturePropsBySlotName['PageOverlay']) {
     )
   }, [loadQuestions])
   useEffect(watchPosedQuestion, [])
-  if (isCovered) return null
-  if (typeof loaded === 'object') return <loaded.View {...props} questionGenerators={loaded.generators} />
+  if (isCovered || opened === undefined) return null
+  if (typeof loaded === 'object')
+    return <loaded.View {...props} opened={opened} questionGenerators={loaded.generators} />
   return (
     <div className={props.sidebarClass}>
       {loaded && <p role="alert">Could not load the questions. Check your connection, then reload the page.</p>}

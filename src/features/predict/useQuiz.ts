@@ -50,7 +50,7 @@ export function useQuiz(opened: LoadedRun, labGenerators: readonly QuizQuestionG
   const isOpen = question !== undefined && guess === undefined
   const isPosed = posed !== undefined
 
-  const { last } = useNarratedRun(opened).frame
+  const { last } = (useNarratedRun() ?? opened).frame
   const isAnswered = last?.index === step && all.some(({ label }) => label === posed?.guess)
   const narration = useMemo(
     () => (isAnswered ? last && narrateStep(last, context.names) : undefined),

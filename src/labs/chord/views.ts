@@ -9,12 +9,7 @@ import type { Glossary } from '../../scene/glossary/terms.ts'
 import { createDhtPaletteCommands } from '../dht/commands.ts'
 import { listDhtNodesForTimeline } from '../dht/lanes.ts'
 import { defineLabViews } from '../lab.ts'
-import {
-  createCodePane,
-  createFilteredInvariantList,
-  createInvariantsPane,
-  createSidebarPane,
-} from '../sidebarPanes.tsx'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { ChordStage } from './components/ChordStage.tsx'
 import { chordLegend } from './legend.tsx'
 import { chordLessons } from './lessons.ts'
@@ -40,11 +35,7 @@ export const chordViews = defineLabViews<ChordState, ChordConfig, ChordAction>({
   lessons: chordLessons,
   remedy: suggestRerunWithSuccessorLists,
   loadQuestions: () => import('./questions.ts'),
-  panes: [
-    createCodePane(ChordCodePane),
-    createSidebarPane('State', ChordInspector),
-    createInvariantsPane(createFilteredInvariantList(inapplicableChordInvariantNames)),
-  ],
+  panes: [createCodePane(ChordCodePane), createSidebarPane('State', ChordInspector), createInvariantsPane()],
   glossary: chordGlossary,
   tryIt: { examples: { disable: 'chord-join-50' } },
   legend: chordLegend,

@@ -13,12 +13,7 @@ import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { TextWithBlockColors } from '../hdfs/components/TextWithBlockColors.tsx'
 import { HdfsBlockPane } from '../hdfs/panes/HdfsBlockPane.tsx'
 import { defineLabViews } from '../lab.ts'
-import {
-  createCodePane,
-  createFilteredInvariantList,
-  createInvariantsPane,
-  createSidebarPane,
-} from '../sidebarPanes.tsx'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameterControls } from './controls/MapReduceParameterControls.tsx'
 import { listMapReduceToggles } from './controls/useMapReduceToggles.ts'
@@ -68,6 +63,9 @@ const hasNoJob = (scenario: MapReduceScenario) => !hasJob(scenario)
 /** These invariants do not apply to a scenario without a job. */
 const JOB_INVARIANTS = ['EachSplitCountedOnce', 'CountsAddUp', 'OutputIsDirectCount', 'OutputIsRecordedOutput']
 
+/** A job does not append records. */
+const APPEND_INVARIANT = 'AppendedAtLeastOnce'
+
 /** The components and callbacks that make up the page of the MapReduce lab. */
 export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig, MapReduceAction>({
   Stage: MapReduceStage,
@@ -79,13 +77,10 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig, Ma
     createSidebarPane('Master', JobStatePane, { label: 'Job', appliesTo: hasJob }),
     createSidebarPane('Word', FollowedWordPane, { appliesTo: hasJob }),
     createSidebarPane('Block', HdfsBlockPane, { appliesTo: hasNoJob }),
-    createInvariantsPane(JobInvariantsPane, { appliesTo: hasJob }),
-    createInvariantsPane(
-      createFilteredInvariantList(() => JOB_INVARIANTS),
-      { appliesTo: hasNoJob },
-    ),
+    createInvariantsPane(JobInvariantsPane),
   ],
-  hiddenProperties: inapplicableOutputInvariantNames,
+  hiddenProperties: (config) =>
+    config.input === undefined ? JOB_INVARIANTS : [APPEND_INVARIANT, ...inapplicableOutputInvariantNames(config)],
   TaskCodeEditor: lazyComponent(async () => (await import('./functions/TaskFunctionsEditor.tsx')).TaskFunctionsEditor),
   TaskControls: lazyComponent(async () => (await import('../hdfs/controls/HdfsWaitControl.tsx')).HdfsWaitControl),
   lessons: mapReduceLessons,

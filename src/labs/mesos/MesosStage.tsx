@@ -68,7 +68,7 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
   // A task or a challenge is about its own cluster.
   const canAdd = canEdit && task === undefined && scenario.goal === undefined
   const canPlaceTasks = canEdit && ((task?.task ?? scenario).allowed?.some((move) => move.do === 'accept') ?? true)
-  const scene = useScene(buildMesosScene, input, { finishedRun, draft, canPlaceTasks, canAdd })
+  const scene = useScene(stage, buildMesosScene, input, { finishedRun, draft, canPlaceTasks, canAdd })
   const { space, box, layout, chart, map, agentNames } = scene
   const addButtons = stage.size && !stage.toggles.table ? scene.addButtons : undefined
   const menuOf = (node: string) => {

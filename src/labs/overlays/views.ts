@@ -4,12 +4,7 @@ import { inapplicableOverlayProperties } from '../../protocols/overlays/properti
 import { createDhtPaletteCommands } from '../dht/commands.ts'
 import { listDhtNodesForTimeline } from '../dht/lanes.ts'
 import { defineLabViews } from '../lab.ts'
-import {
-  createCodePane,
-  createFilteredInvariantList,
-  createInvariantsPane,
-  createSidebarPane,
-} from '../sidebarPanes.tsx'
+import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { OverlayParameterControls } from './components/OverlayParameterControls.tsx'
 import { OverlayStage } from './components/OverlayStage.tsx'
 import { overlayGlossary } from './glossary.ts'
@@ -28,11 +23,7 @@ export const overlayViews = defineLabViews<OverlayNodeState, OverlayConfig, Over
   Stage: OverlayStage,
   listToggles: ({ config }) => FIGURE_TOGGLES_BY_DHT[config.overlay],
   Parameters: OverlayParameterControls,
-  panes: [
-    createCodePane(OverlayCodePane),
-    createSidebarPane('State', OverlayInspector),
-    createInvariantsPane(createFilteredInvariantList(hiddenProperties)),
-  ],
+  panes: [createCodePane(OverlayCodePane), createSidebarPane('State', OverlayInspector), createInvariantsPane()],
   lessons: overlayLessons,
   glossary: overlayGlossary,
   tryIt: { examples: { disable: 'overlays-can-join' } },

@@ -8,6 +8,7 @@ import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
 import { quorumLegend } from './legend.tsx'
 import { quorumLessons } from './lessons.ts'
+import { formatQuorumViolationLabel } from './model/violationText.ts'
 import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
 import { QuorumInspector } from './panes/QuorumInspector.tsx'
 import { QuorumInvariantsPane } from './panes/QuorumInvariantsPane.tsx'
@@ -34,6 +35,7 @@ export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig, QuorumA
   lessons: quorumLessons,
   compareView: { Sliders: QuorumSizesPane, Parameters: QuorumParametersWithoutSizes },
   loadQuestions: () => import('./questions.ts'),
+  formatViolation: formatQuorumViolationLabel,
   panes: [
     createSidebarPane('Sizes', QuorumSizesPane),
     createCodePane(QuorumCodePane),

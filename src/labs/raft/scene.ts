@@ -41,7 +41,7 @@ function findStepToCompareWith({ frame, keySteps, isOutcome, userChanges }: Raft
 
 /** Lays out each server beside its log. */
 export function buildRaftScene(input: RaftSceneInput) {
-  const { frame, recording, config, box, toggles, chosen, selected, isOutcome, hasSummary } = input
+  const { frame, recording, config, box, toggles, chosen, selected, isOutcome } = input
   const space = fitFigureIntoBox(input, {
     size: { width: 900, height: 500 },
     maxZoom: 1.4,
@@ -51,10 +51,9 @@ export function buildRaftScene(input: RaftSceneInput) {
   })
   const model = buildRaftViewModel(frame, config, findStepToCompareWith(input))
   const isByKeySteps = input.keySteps !== undefined
-  // A summary is about the whole run, whose last event is usually just a heartbeat.
+  // An outcome is about the whole run, whose last event is usually just a heartbeat.
   const isQuiet =
-    (isOutcome || hasSummary) &&
-    visibleMessages(frame).every(({ record }) => isRaftHeartbeat(record.message as RaftMessage))
+    isOutcome && visibleMessages(frame).every(({ record }) => isRaftHeartbeat(record.message as RaftMessage))
   const cut = input.actions
     .filter((action) => isAction(action, 'partition'))
     .find(({ at_step }) => at_step === undefined)?.groups
@@ -66,11 +65,11 @@ export function buildRaftScene(input: RaftSceneInput) {
     layout,
     toggles,
     chosen,
-    isOutcome: isOutcome || (isByKeySteps && hasSummary),
+    isOutcome,
     majorities: toggles.majority ? listRaftMajorities(model) : [],
     // The end of the selected server's log stays visible.
     indices: getVisibleLogIndices(layout, findByName(model.servers, selected)?.log.length ?? model.longestLogLength),
-    messages: toggles.messages ? layOutRaftMessages(model, layout, toggles, isByKeySteps, isOutcome || isQuiet) : [],
+    messages: toggles.messages ? layOutRaftMessages(model, layout, toggles, isByKeySteps, isOutcome) : [],
     needsOutlines: layOutRaftPartition(frame.networkPartition, layout).needsOutlines,
   }
 }

@@ -2,6 +2,7 @@ import { isNodeUp } from '../../engine/kernel/world.ts'
 import { withoutItem } from '../../engine/text/collections.ts'
 import type { ThreadsAction, ThreadsConfig } from '../../protocols/threads/config.ts'
 import { inapplicableThreadInvariantNames } from '../../protocols/threads/properties.ts'
+import { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
 import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
@@ -12,7 +13,7 @@ import { createCodePane, createInvariantsPane, createSidebarPane } from '../side
 import { ThreadsStage } from './components/ThreadsStage.tsx'
 import { threadsLegend } from './legend.tsx'
 import { threadsLessons } from './lessons.ts'
-import { InterleavingsPane, ThreadsCodePane, ThreadsInvariantsPane } from './panes/ThreadsPanes.tsx'
+import { InterleavingsPane, ThreadsCodePane } from './panes/ThreadsPanes.tsx'
 import { ThreadsParameters } from './panes/ThreadsParameters.tsx'
 import { ThreadsStatePane } from './panes/ThreadsStatePane.tsx'
 import { listThreadsPanelToggles } from './toggles.ts'
@@ -32,7 +33,7 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig, Thre
       label: 'Interleavings',
       appliesTo: ({ goal }) => goal === undefined,
     }),
-    createInvariantsPane(ThreadsInvariantsPane),
+    createInvariantsPane(),
   ],
   lessons: threadsLessons,
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true, examples: { disable: 'threads-counter-lock' } },
@@ -40,5 +41,12 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig, Thre
   legend: threadsLegend,
   lanes: (recording, length) => withoutItem(recording.addressesAt(length), SHARED_MEMORY_ADDRESS),
   laneState: (frame, name) => (isNodeUp(frame, name) ? 'member' : 'down'),
+  formatViolation(property, frame) {
+    const { deadlockCycle, race } = new ThreadsSnapshot(frame)
+    if (property === 'NoRace') return `Data race on ${race?.on}`
+    return property === 'NoDeadlock'
+      ? `Deadlock: ${deadlockCycle.length > 1 ? 'circular wait' : 'no thread can run'}`
+      : undefined
+  },
   hiddenProperties: (config) => inapplicableThreadInvariantNames(config.program),
 })

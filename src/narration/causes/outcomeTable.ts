@@ -1,4 +1,6 @@
 // The outcome as a table: one row for each value, and one column for each run without a change.
+import { sentenceToText } from '../../engine/record/stepNote.ts'
+import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import type { RunChange } from '../story/labStory.ts'
@@ -22,8 +24,16 @@ export interface OutcomeRow extends Pick<OutcomeValue, 'id' | 'label' | 'isBad' 
   readonly cells: readonly (string | undefined)[]
 }
 
+/** A run without some changes. */
+export interface OutcomeColumn {
+  readonly title: string
+  /** Names the changes in full, even if the column has no space for that. */
+  readonly fullTitle: string
+  readonly scenario: Scenario
+}
+
 export interface OutcomeTableContent {
-  readonly columns: readonly { readonly title: string; readonly experiment: CauseExperiment }[]
+  readonly columns: readonly OutcomeColumn[]
   readonly rows: readonly OutcomeRow[]
 }
 
@@ -77,7 +87,12 @@ export function buildOutcomeTable(
         cells: differences.map((all) => (all.has(id) ? formatCell(all.get(id)?.without) : undefined)),
       }
     })
-  return { columns: ordered.map((experiment) => ({ title: formatColumnTitle(experiment.changes), experiment })), rows }
+  const columns = ordered.map(({ changes, repeated }) => ({
+    title: formatColumnTitle(changes),
+    fullTitle: `Without ${LIST_WITHOUT_SERIAL_COMMA.format(changes.map(({ name }) => sentenceToText(name)))}`,
+    scenario: repeated.scenario,
+  }))
+  return { columns, rows }
 }
 
 const isComparable = ({ value, without }: Partial<OutcomeDifference> = {}): boolean =>

@@ -18,6 +18,7 @@ import {
   PARTITIONED_NETWORK_PROBLEM,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
+import { withLazyRemedy } from '../dht/withLazyRemedy.ts'
 import { keyInSentence, say } from '../sentence.ts'
 import type { ChordRingRepairSuggestion } from './repairLargeRing.ts'
 import { findRepairForLargeRing } from './repairLargeRing.ts'
@@ -59,23 +60,25 @@ export function findChordProblemsAtEndOfRun(
   const allDown = view.live.length === 0 && dhtNodesWithStatus(world, 'crashed').length > 0
   if (wrong.length === 0 && waiting.length === 0 && !allDown) return []
   const isPartitioned = world.networkPartition !== undefined
-  const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
-  const trial = createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests)
-  const repaired = createRepair(world, config, trial, isWatched)
-  const repair =
-    view.live.length === 0
-      ? recovery(world, repaired)
-      : wrong.length === 0
-        ? NOTHING
-        : findSmallestRemedy(world, view, trial, repaired)
-  const heal: readonly ChordActionInput[] = isPartitioned ? [{ do: 'heal' }] : []
-  const found = isPartitioned ? [PARTITIONED_NETWORK_PROBLEM] : []
-  const remedy = repair && { ...repair, actions: [...heal, ...repair.actions] }
-  if (allDown) found.push({ says: say`All nodes are down`, remedy: repair })
-  else if (wrong.length > 0) found.push({ says: describeWrongPointers(world, view, wrong, config), remedy })
-  for (const operation of waiting.slice(0, MAX_SINGLE_NODE_TRIALS))
-    found.push({ says: whyUnanswered(operation, world), remedy: retryRemedy(operation, view, remedy?.actions) })
-  return found
+  const findRemedy = () => {
+    const manual = { ...scenario, config: { ...config, maintenance: 'manual' } }
+    const trial = createDhtWhatIfSimulator(chordProtocol, world, manual, clearChordRequests)
+    const repaired = createRepair(world, config, trial, isWatched)
+    if (view.live.length === 0) return recovery(world, repaired)
+    const repair = wrong.length === 0 ? NOTHING : findSmallestRemedy(world, view, trial, repaired)
+    return repair && isPartitioned ? { ...repair, actions: [{ do: 'heal' }, ...repair.actions] } : repair
+  }
+  const isRingWrong = allDown || wrong.length > 0
+  const says = allDown ? say`All nodes are down` : isRingWrong ? describeWrongPointers(world, view, wrong, config) : []
+  const ring = withLazyRemedy(says, findRemedy)
+  const requests = waiting
+    .slice(0, MAX_SINGLE_NODE_TRIALS)
+    .map((operation) =>
+      withLazyRemedy(whyUnanswered(operation, world), () =>
+        retryRemedy(operation, view, ring.remedy?.actions as ChordActionInput[] | undefined),
+      ),
+    )
+  return [...(isPartitioned ? [PARTITIONED_NETWORK_PROBLEM] : []), ...(isRingWrong ? [ring] : []), ...requests]
 }
 
 const NOTHING: ChordRingRepairSuggestion = { label: '', actions: [] }

@@ -16,6 +16,7 @@ import {
   PARTITIONED_NETWORK_PROBLEM,
   dhtNodeAtSentenceStart as subject,
 } from '../dht/sentences.ts'
+import { withLazyRemedy } from '../dht/withLazyRemedy.ts'
 import { messageInSentence, say } from '../sentence.ts'
 
 type TrialRun = DhtWhatIfSimulator<OverlayNodeState>
@@ -32,7 +33,6 @@ export function findUnfinishedOverlayWork(
   world: World<OverlayNodeState>,
   scenario: Scenario,
 ): BlockedWorkExplanation[] {
-  const trial = createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork)
   const view = new GlobalViewOfOverlay(world)
   const [member] = sortIdsAscending(view.members.keys())
   if (member === undefined)
@@ -45,7 +45,17 @@ export function findUnfinishedOverlayWork(
   const nonMembers = liveDhtNodes(world).filter((id) => !view.members.has(id))
   const outdated = findOutdatedOverlayNodes(view)
   const found: BlockedWorkExplanation[] = [
-    ...(outdated.length === 0 ? [] : [suggestRepair(view, outdated, member, trial)]),
+    ...(outdated.length === 0
+      ? []
+      : [
+          withLazyRemedy(say`Routing tables or keys are out of date at ${fewDhtNodesInSentence(outdated)}`, () =>
+            findRepair(
+              view,
+              member,
+              createDhtWhatIfSimulator(overlayProtocol, world, scenario, clearPendingOverlayWork),
+            ),
+          ),
+        ]),
     ...nonMembers.map((id) => ({
       says: say`${subject(id)} has not joined`,
       remedy: { label: `Retry the join of node ${id}`, actions: [{ do: 'join', node: id, via: member }] },
@@ -66,15 +76,9 @@ export function findOutdatedOverlayNodes(view: GlobalViewOfOverlay): DhtId[] {
   )
 }
 
-function suggestRepair(
-  view: GlobalViewOfOverlay,
-  outdated: readonly DhtId[],
-  via: DhtId,
-  trial: TrialRun,
-): BlockedWorkExplanation {
-  const says = say`Routing tables or keys are out of date at ${fewDhtNodesInSentence(outdated)}`
+function findRepair(view: GlobalViewOfOverlay, via: DhtId, trial: TrialRun): BlockedWorkExplanation['remedy'] {
   const repair = { do: 'repair', node: 'all' } as const
-  if (view.members.size > MAX_TRIAL_NODES) return { says, remedy: { label: 'Repair all', actions: [repair] } }
+  if (view.members.size > MAX_TRIAL_NODES) return { label: 'Repair all', actions: [repair] }
   for (const [label, action] of [
     ['Repair all', repair],
     [`Repair all via node ${via}`, { ...repair, via }],
@@ -83,10 +87,10 @@ function suggestRepair(
       const actions = Array<OverlayActionInput>(rounds).fill(action)
       const after = trial(actions)
       if (after !== undefined && findOutdatedOverlayNodes(new GlobalViewOfOverlay(after)).length === 0)
-        return { says, remedy: { label, actions } }
+        return { label, actions }
     }
   }
-  return { says }
+  return undefined
 }
 
 /** Returns the requests that got no answer, except those that were repeated later. */

@@ -27,7 +27,7 @@ export function tellStoryOfRun(
   run: FinishedRun,
   written: readonly KeyStepWithStepNumber[],
   changedAtStep: number,
-  conclusion: Conclusion | undefined,
+  conclusion: Omit<Conclusion, 'statements'> | undefined,
 ): KeyStepWithStepNumber[] {
   const { recording } = run
   const byStep = new Map<number, StoryStep>()

@@ -1,8 +1,11 @@
 import { Frame } from '../../engine/record/frame.ts'
 import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
+import { getOrCompute } from '../../protocols/collections.ts'
+import { useCurrentLectureStopStore } from '../presentedStop.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import type { ViewState } from '../view.ts'
-import { keyStepsOfRun } from './keySteps.ts'
+import { currentConclusion, keyStepsOfRun } from './keySteps.ts'
+import type { AnimationTarget } from './player.ts'
 import type { SteppingMode } from './stops.ts'
 
 export interface PlayerPosition {
@@ -20,14 +23,26 @@ export function findDisplayedKeyStep(opened: LoadedRun, player: PlayerPosition):
   return keyStepsOfRun(opened).find(({ step }) => step === shownStep)
 }
 
+type Toggles = Readonly<Record<string, boolean>>
+
+const hiddenLayers = new WeakMap<Toggles, Toggles>()
+
+/** Returns the layers that the screen turns on or off. */
+export function findTogglesOfScreen(opened: LoadedRun, player: PlayerPosition & AnimationTarget): Toggles | undefined {
+  const { fixedToggles } = useCurrentLectureStopStore.getState()
+  const shown = fixedToggles ?? findDisplayedKeyStep(opened, player)?.definition.show
+  if (shown || player.targetStep !== undefined || !currentConclusion(opened)) return shown
+  // All messages mode ends on the same sentence. It keeps its own figure, but hides the marks that would distract.
+  const outcome = keyStepsOfRun(opened).at(-1)?.definition.show
+  const listHidden = (show: Toggles) => Object.fromEntries(Object.entries(show).filter(([, isOn]) => !isOn))
+  return outcome && getOrCompute(hiddenLayers, outcome, () => listHidden(outcome))
+}
+
 /**
  * Turns layers and the code on or off as a key step's `show` field asks. A toggle that the user has changed at
  * this step keeps the user's value.
  */
-export function applyViewTogglesOfKeyStep(
-  view: ViewState,
-  show: Readonly<Record<string, boolean>> | undefined,
-): ViewState {
+export function applyViewTogglesOfKeyStep(view: ViewState, show: Toggles | undefined): ViewState {
   if (show === undefined) return view
   const switches = Object.entries(show).filter(([name]) => !view.switchesChangedAtStep.includes(name))
   const { pseudocode, ...toggles } = Object.fromEntries(switches)
@@ -44,6 +59,12 @@ export function findMessageDeliveredOrLostAtStep({ recording }: LoadedRun, step:
   const id = recording.step(step)?.messageId
   const record = id == null ? undefined : recording.message(id)
   return record?.endStep === step && record.sentStep < step ? record : undefined
+}
+
+/** Whether the cursor is at a key step with `in_flight`. */
+export function showsMessageInFlight(opened: LoadedRun, player: PlayerPosition): boolean {
+  const keyStep = findDisplayedKeyStep(opened, player)
+  return Boolean(keyStep?.definition.in_flight) && keyStep?.step === opened.cursor
 }
 
 /**

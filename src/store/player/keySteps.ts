@@ -8,7 +8,7 @@ import { findWrittenHeadline, tellStoryOfRun, withEssentialKeySteps } from '../.
 import { getOrCompute } from '../../protocols/collections.ts'
 import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
 import { askedMeasureOf } from '../session/askedQuestion.ts'
-import { conclusionOf, experimentResults } from '../session/conclusionOf.ts'
+import { analysisOf, conclusionOf } from '../session/conclusionOf.ts'
 import { finishedRunOf } from '../session/finishedRunOf.ts'
 import { firstStepChangedByUser, NO_CHANGED_STEP } from '../session/firstStepChangedByUser.ts'
 import type { LoadedRun } from '../session/openRun.ts'
@@ -65,7 +65,7 @@ export function keyStepsOfRun(opened: LoadedRun): readonly KeyStepWithStepNumber
   const { scenario, recording, length, isRecording } = opened
   const lecture = lectureKeyStepsOf(opened)
   const known = cache.get(recording)
-  const [isTested, measure] = [experimentResults.has(recording), askedMeasureOf(opened)]
+  const [isTested, measure] = [analysisOf(opened) !== undefined, askedMeasureOf(opened)]
   const isSameRun = known?.length === length && known.isRecording === isRecording && known.isTested === isTested
   if (isSameRun && known.measure === measure && known.lecture === lecture) return known.keySteps
   const listed = lecture?.stop.beats ?? scenario.beats ?? []

@@ -18,6 +18,8 @@ export interface LectureKeySteps {
   onSelect(index: number): void
 }
 
+type RunSource = Pick<SessionSnapshot, 'source' | 'scenario' | 'branch'>
+
 export const hasQuestion = ({ beats }: LectureStop): boolean => beats.some(({ kind }) => kind === 'question')
 
 let active: LectureKeySteps | undefined
@@ -30,19 +32,19 @@ export function setLectureKeySteps(next: LectureKeySteps | undefined): boolean {
 }
 
 /** Returns the lecture's key steps if they were written for this run or for the run that it branches from. */
-export function lectureKeyStepsOf(run: SessionSnapshot): LectureKeySteps | undefined {
+export function lectureKeyStepsOf(run: RunSource): LectureKeySteps | undefined {
   return active && runsSameScenarioAsLectureStop(run, active.stop) ? active : undefined
 }
 
 /** Returns the scenario that the stop on screen contains, if the user has branched from it or edited it. */
-export function findChangedScenarioOfStop(run: SessionSnapshot): Scenario | undefined {
+export function findChangedScenarioOfStop(run: RunSource): Scenario | undefined {
   const scenario = active?.stop.scenario
   if (typeof scenario !== 'object' || scenario.lab !== run.scenario.lab || run.source.builtIn) return undefined
   return run.branch > 0 || !lectureKeyStepsOf(run) ? scenario : undefined
 }
 
 /** Whether a run has the scenario of a lecture stop, without any later edits. */
-export function runsSameScenarioAsLectureStop({ source, scenario }: SessionSnapshot, stop: LectureStop): boolean {
+export function runsSameScenarioAsLectureStop({ source, scenario }: RunSource, stop: LectureStop): boolean {
   if (typeof stop.scenario !== 'object') return stop.scenario !== undefined && source.builtIn === stop.scenario
   return source.builtIn === undefined && serializeRun(scenario) === serializeRun(stop.scenario)
 }

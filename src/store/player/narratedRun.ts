@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { type LoadedRun, runAtStep } from '../session/openRun.ts'
-import { useTargetStep } from './shownRun.tsx'
+import { useLoadedRun } from '../session/session.ts'
+import { useTargetStep } from './atCursor.ts'
 
 /**
  * Returns the run at the step that the sentence describes. During an animation, that is the step at which the animation
@@ -9,7 +10,7 @@ import { useTargetStep } from './shownRun.tsx'
 export const getNarratedRun = (opened: LoadedRun, targetStep: number | undefined): LoadedRun =>
   targetStep === undefined || targetStep > opened.length ? opened : runAtStep(opened, targetStep)
 
-export function useNarratedRun(opened: LoadedRun): LoadedRun {
-  const targetStep = useTargetStep()
-  return useMemo(() => getNarratedRun(opened, targetStep), [opened, targetStep])
+export function useNarratedRun(): LoadedRun | undefined {
+  const [opened, targetStep] = [useLoadedRun(), useTargetStep()]
+  return useMemo(() => opened && getNarratedRun(opened, targetStep), [opened, targetStep])
 }

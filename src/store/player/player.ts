@@ -3,7 +3,6 @@ import { getVisibleRun } from '../activeLayer.ts'
 import { isEmbeddedWithAllMessages, isEmbeddedWithKeySteps } from '../embedded.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
-import { finishBackgroundRender, renderInBackground } from './backgroundRender.ts'
 import { hasKeySteps, keyStepsOfRun } from './keySteps.ts'
 import { currentStepAnimation, endStepAnimation, playMoves, type ScheduledMove } from './stepAnimation.ts'
 import {
@@ -117,12 +116,7 @@ export const usePlayer = create<Player>()((set, get) => {
   }
 
   function playMovesTo(step: number, moves: readonly ScheduledMove[]): void {
-    if (moves.length === 0) return arriveAt(step)
-    const showArrival = () => {
-      commit(step)
-      set(NO_TARGET)
-    }
-    playMoves(moves, get().speed, commit, () => renderInBackground(showArrival, () => arriveAt(step)))
+    playMoves(moves, get().speed, commit, () => arriveAt(step))
   }
 
   /** Animates the main moves from the cursor to a key step. */
@@ -188,7 +182,6 @@ export const usePlayer = create<Player>()((set, get) => {
 
   /** Finishes the current animation immediately. */
   function finishAnimation(): void {
-    finishBackgroundRender()
     const step = get().targetStep
     stopMotion()
     if (step !== undefined) commit(step)

@@ -1,5 +1,5 @@
 import type { LoadedRun } from '../session/openRun.ts'
-import { useTargetStep } from './shownRun.tsx'
+import { useTargetStep } from './atCursor.ts'
 
 /** Whether the cursor is at the last step of a complete run. */
 export const isAtEndOfRun = ({ recording, cursor }: LoadedRun): boolean =>

@@ -1,5 +1,4 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { cancelBackgroundRender, renderInBackground } from './backgroundRender.ts'
 
 /**
  * The phase of a step's animation: a message arrives (`landing`), the node's state changes (`changing`), and new
@@ -75,23 +74,17 @@ function setDurationOfValueChanges(duration: number): void {
 
 let frameRequest = 0
 
-/** Shows the first move at once, and starts each later move when React has rendered it. Then calls `after`. */
+/** Plays the moves in order, and then calls `after`. */
 export function playMoves(
   moves: readonly ScheduledMove[],
   speed: number,
   goTo: (cursor: number) => void,
   after: () => void,
 ): void {
-  function play(index: number): void {
-    const [move, next] = moves.slice(index)
-    if (move === undefined) return
-    const playNext = () => play(index + 1)
-    playMove(move, move.duration_ms / speed, () =>
-      next ? renderInBackground(() => goTo(next.cursor), playNext) : after(),
-    )
-  }
-  if (moves[0] !== undefined) goTo(moves[0].cursor)
-  play(0)
+  const [move, ...later] = moves
+  if (move === undefined) return after()
+  goTo(move.cursor)
+  playMove(move, move.duration_ms / speed, () => playMoves(later, speed, goTo, after))
 }
 
 function playMove(move: ScheduledMove, duration: number, after: () => void): void {
@@ -114,6 +107,5 @@ function playMove(move: ScheduledMove, duration: number, after: () => void): voi
 /** Stops the animation and jumps to its final state. */
 export function endStepAnimation(): void {
   cancelAnimationFrame(frameRequest)
-  cancelBackgroundRender()
   publish(REST)
 }

@@ -1,20 +1,26 @@
 import { distinctItems } from '../../engine/text/collections.ts'
-import { runAtStep } from '../session/openRun.ts'
-import type { ShownRun } from './shownRun.tsx'
+import { type LoadedRun, runAtStep } from '../session/openRun.ts'
+import type { AnimationTarget } from './player.ts'
 import { findAdjacentKeyStep, findPreviousStop, planMovesToKeyStep } from './stepPlan.ts'
 import { getNextStepForPlayback, type SteppingMode } from './stops.ts'
 
+/** The run at a step that the page may show next, with the animation that leads through that step. */
+export interface UpcomingRun extends AnimationTarget {
+  readonly opened: LoadedRun
+}
+
 /** Lists the states that the page shows after a press of → or ←, the most urgent first. */
-export function listUpcomingRuns({ session, target: rest }: ShownRun, mode: SteppingMode): ShownRun[] {
-  const { opened } = session
-  if (opened === undefined) return []
-  const at = (cursor: number, target = rest) => ({ session: { ...session, opened: runAtStep(opened, cursor) }, target })
+export function listUpcomingRuns(opened: LoadedRun, mode: SteppingMode): UpcomingRun[] {
+  const at = (cursor: number, target?: number): UpcomingRun => ({
+    opened: runAtStep(opened, cursor),
+    targetStep: target,
+    targetKeyStep: target,
+  })
   const keyStep = findAdjacentKeyStep(opened, 1, mode)
   const moves = keyStep === undefined ? [] : planMovesToKeyStep(opened, keyStep, mode)
-  const target = { targetStep: keyStep, targetKeyStep: keyStep }
   const stops = [keyStep ?? getNextStepForPlayback(opened), findPreviousStop(opened, mode)]
   return [
-    ...distinctItems(moves.map(({ cursor }) => cursor)).map((cursor) => at(cursor, target)),
+    ...distinctItems(moves.map(({ cursor }) => cursor)).map((cursor) => at(cursor, keyStep)),
     ...stops.filter((cursor) => cursor !== opened.cursor).map((cursor) => at(cursor)),
   ]
 }

@@ -1,48 +1,47 @@
 import type { Recording } from '../../engine/record/recording.ts'
 import type { TestedRun } from '../../narration/causes/experiment.ts'
 import { withoutExperiments } from '../../narration/causes/measureOutcome.ts'
-import { buildOutcomeTable, type OutcomeTableContent } from '../../narration/causes/outcomeTable.ts'
-import { type Conclusion, concludeRun } from '../../narration/story/concludeRun.ts'
+import type { OutcomeTableContent } from '../../narration/causes/outcomeTable.ts'
+import { type OutcomeReport, type RunAnalysis, reportOutcome } from '../../narration/causes/runAnalysis.ts'
 import type { FinishedRun } from '../../narration/story/labStory.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import { askedMeasureOf } from './askedQuestion.ts'
 import { finishedRunOf } from './finishedRunOf.ts'
 import type { LoadedRun } from './openRun.ts'
 
-export interface ExperimentResults {
-  readonly tested: TestedRun
-  /** Whether the run has changes, but is too large to repeat without them. */
-  readonly isTooLarge: boolean
+/** A conclusion starts with the answer to the user's question, so each question has its own entry. */
+type ByAskedMeasure<Value> = Map<string | undefined, Value>
+
+const analyses = new WeakMap<Recording, ByAskedMeasure<RunAnalysis>>()
+
+export function storeAnalysis(recording: Recording, askedMeasure: string | undefined, analysis: RunAnalysis): void {
+  const known = getOrCompute(analyses, recording, (): ByAskedMeasure<RunAnalysis> => new Map())
+  // The page compares sentences by identity, so a later version keeps those of the first.
+  known.set(askedMeasure, { ...analysis, ...known.get(askedMeasure) })
 }
 
-/** The complete recordings whose cause experiments have ended. `testCauses` fills it. */
-export const experimentResults = new WeakMap<Recording, ExperimentResults>()
+/** Returns undefined until the experiments of `analyzeMainRun` have ended. */
+export const analysisOf = (opened: LoadedRun): RunAnalysis | undefined =>
+  analyses.get(opened.recording)?.get(askedMeasureOf(opened))
 
 const untestedRuns = new WeakMap<FinishedRun, TestedRun>()
 
-/** Returns the outcome of the open run, with its experiments once they have ended. */
-export function testedRunOf(opened: LoadedRun): TestedRun {
+export function untestedRunOf(opened: LoadedRun): TestedRun {
   const run = finishedRunOf(opened)
-  return (
-    experimentResults.get(opened.recording)?.tested ??
-    getOrCompute(untestedRuns, run, () => withoutExperiments(opened.protocol, run))
-  )
+  return getOrCompute(untestedRuns, run, () => withoutExperiments(opened.protocol, run))
 }
 
-const conclusions = new WeakMap<TestedRun, Map<string | undefined, Conclusion | undefined>>()
+const untestedReports = new WeakMap<TestedRun, ByAskedMeasure<OutcomeReport>>()
 
-/** Returns the conclusion of the open run. If the user has asked a question, the conclusion starts with the answer. */
-export function conclusionOf(opened: LoadedRun): Conclusion | undefined {
-  const [tested, measure] = [testedRunOf(opened), askedMeasureOf(opened)]
-  const byMeasure = getOrCompute(conclusions, tested, () => new Map())
-  return getOrCompute(byMeasure, measure, () => concludeRun(opened.protocol, tested, measure))
+/** Returns the outcome of the open run, with its causes once they are known. */
+export function outcomeReportOf(opened: LoadedRun): OutcomeReport {
+  const analysis = analysisOf(opened)
+  if (analysis) return analysis
+  const [untested, measure] = [untestedRunOf(opened), askedMeasureOf(opened)]
+  const known = getOrCompute(untestedReports, untested, (): ByAskedMeasure<OutcomeReport> => new Map())
+  return getOrCompute(known, measure, () => reportOutcome(opened.protocol, untested, measure))
 }
 
-const tables = new WeakMap<object, OutcomeTableContent>()
+export const conclusionOf = (opened: LoadedRun): OutcomeReport['conclusion'] => outcomeReportOf(opened).conclusion
 
-/** Returns the table of the open run's outcome, which starts with the values of its conclusion. */
-export function outcomeTableOf(opened: LoadedRun): OutcomeTableContent {
-  const [tested, conclusion] = [testedRunOf(opened), conclusionOf(opened)]
-  const toldIds = conclusion?.statements.map(({ value }) => value.id) ?? []
-  return getOrCompute(tables, conclusion ?? tested, () => buildOutcomeTable(tested, toldIds))
-}
+export const outcomeTableOf = (opened: LoadedRun): OutcomeTableContent => outcomeReportOf(opened).table

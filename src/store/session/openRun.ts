@@ -34,18 +34,24 @@ export interface LoadedRun<State = unknown, Config = unknown, Action extends Sce
   readonly frame: Frame<State>
 }
 
+/** The part of an open run that changes only when the user acts, and not when the user steps. */
+export type RunWithoutCursor = Omit<LoadedRun, 'cursor' | 'frame'>
+
 /** Returns the number of the last step that an action caused directly, or 0. Messages and timers do not count. */
 export const lastStepCausedByAction = ({ steps }: Recording): number =>
   steps.findLastIndex(({ kind }) => !['message', 'lost', 'timer'].includes(kind)) + 1
 
 /** The name of the built-in scenario that is open, or that the open scenario was edited from. */
-export const builtInScenarioNameOf = ({ source, scenario }: SessionSnapshot): string | undefined =>
-  source.builtIn ?? scenario.basedOn
+export const builtInScenarioNameOf = ({
+  source,
+  scenario,
+}: Pick<SessionSnapshot, 'source' | 'scenario'>): string | undefined => source.builtIn ?? scenario.basedOn
 
 export const scenarioOfCurrentBranch = <Config, Action extends ScenarioAction>({
   tree,
   branch,
-}: LoadedRun<unknown, Config, Action>) => tree.branch(branch).scenario as Scenario<Config, Action>
+}: Pick<LoadedRun<unknown, Config, Action>, 'tree' | 'branch' | 'scenario'>) =>
+  tree.branch(branch).scenario as Scenario<Config, Action>
 
 /** Returns the run as it would be at another step, without changing the session. */
 export const runAtStep = (opened: LoadedRun, cursor: number): LoadedRun => ({

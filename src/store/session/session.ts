@@ -1,5 +1,6 @@
 import { createContext, use } from 'react'
 import { createStore } from 'zustand'
+import { useShallow } from 'zustand/react/shallow'
 import type { Recording } from '../../engine/record/recording.ts'
 import { recordingStepLimit } from '../../engine/record/recordingStepLimit.ts'
 import type { ValidationError } from '../../engine/scenario/createExpectedGotError.ts'
@@ -17,7 +18,7 @@ import { precomputeUserFunctionResults } from '../user-code/precompute.ts'
 import { mainView } from '../view.ts'
 import { type BranchDefinition, type BranchId, BranchTree } from './branchTree.ts'
 import { appendContinuation } from './continueRun.ts'
-import type { LoadedRun, ScenarioSource, SessionSnapshot } from './openRun.ts'
+import type { LoadedRun, RunWithoutCursor, ScenarioSource, SessionSnapshot } from './openRun.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
 import { showRemovedActionsNotice } from './removedActions.ts'
 import {
@@ -375,8 +376,14 @@ export const anyKeyStepShowsLogicalTime = ({ opened }: SessionState): boolean | 
 export const useSession = <Selected>(select: (session: SessionState) => Selected) =>
   useStoreSelector(useSessionStore(), select)
 
-/** Returns the run that the component belongs to, or undefined while no run is open. */
+/** Returns the component's run, or undefined while no run is open. The component renders again at every step. */
 export const useLoadedRun = () => useSession((session) => session.opened)
+
+const withoutCursor = ({ cursor: _, frame: __, ...run }: LoadedRun): RunWithoutCursor => run
+
+/** Like `useLoadedRun`, but the component does not render again when the user steps. */
+export const useRunWithoutCursor = (): RunWithoutCursor | undefined =>
+  useSession(useShallow(({ opened }) => opened && withoutCursor(opened)))
 
 /** Returns the run that is open in the main session. Use it outside of rendering. */
 export const getRunOfMainSession = () => mainSession.getState().opened

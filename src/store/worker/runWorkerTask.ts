@@ -2,7 +2,7 @@ import { isEmbedded } from '../embedded.ts'
 import type { WorkerTaskMessage } from './serveWorkerTask.ts'
 
 /** An embedded page may be a single exported HTML file, which has no separate script for a worker. */
-export const canStartWorkers = !isEmbedded
+export const canStartWorkers = !isEmbedded && typeof Worker === 'function'
 
 /** The function that a worker passes to `serveWorkerTask`. The page imports only its type. */
 export type WebWorkerTask = (request: never, reportProgress: (progress: unknown) => void) => unknown

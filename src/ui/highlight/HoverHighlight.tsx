@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect } from 'react'
 import { glossaryTermName, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { getElementRectInViewport } from '../dom/cssZoom.ts'
 import { FeatureSlot } from '../slots.tsx'
 import styles from './HoverHighlight.module.css'
@@ -16,14 +16,19 @@ import { useHoveredElement } from './useHoveredElement.ts'
  * Highlights the hovered item everywhere on the page, shows the definition of a glossary term, and offers actions
  * on the item.
  */
-export function HoverHighlight({ opened }: { opened: LoadedRun }) {
+export function HoverHighlight() {
+  const { mark, isHeld } = useHoveredElement()
+  return mark && <HighlightOfMark mark={mark} isHeld={isHeld} />
+}
+
+function HighlightOfMark({ mark, isHeld }: { mark: HighlightableElement; isHeld: boolean }) {
   const glossary = useLabGlossary()
-  const { mark, isHeld } = useHoveredElement(opened.frame.last ?? opened.recording)
+  const opened = useLoadedRun()
   useEffect(() => {
-    const page = mark?.closest('main')
-    return mark && page ? highlightRelatedElements(page, mark, opened) : undefined
+    const page = mark.closest('main')
+    return opened && page ? highlightRelatedElements(page, mark, opened) : undefined
   }, [mark, opened])
-  if (!mark?.isConnected) return null
+  if (!mark.isConnected || opened === undefined) return null
   const mention = isHeld ? readMentionedItemFromElement(mark) : undefined
   const term = mark.dataset.term ?? splitAtGlossaryTerms(mention?.text ?? '', glossary).find((item) => item.term)?.term
   if (term === undefined && mention === undefined) return null

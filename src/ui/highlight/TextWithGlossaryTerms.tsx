@@ -1,4 +1,4 @@
-import { use } from 'react'
+import { type ReactNode, use } from 'react'
 import { type Glossary, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { TimelineLaneProviderContext } from '../narration/useNodeChipStyle.ts'
@@ -9,8 +9,10 @@ export function useLabGlossary(): Glossary {
 }
 
 /** Renders `text` and marks the lab's glossary terms in it, so that hovering shows their definitions. */
-export function TextWithGlossaryTerms({ text }: { text: string }) {
-  const pieces = splitAtGlossaryTerms(text, useLabGlossary()).map((piece, i) =>
+export const TextWithGlossaryTerms = ({ text }: { text: string }) => renderGlossaryTerms(text, useLabGlossary())
+
+export function renderGlossaryTerms(text: string, glossary: Glossary): ReactNode {
+  const pieces = splitAtGlossaryTerms(text, glossary).map((piece, i) =>
     piece.term === undefined ? (
       piece.text
     ) : (

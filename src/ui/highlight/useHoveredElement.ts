@@ -1,4 +1,5 @@
 import { useEffect, useState } from 'react'
+import { useSessionStore } from '../../store/session/session.ts'
 import { HIGHLIGHTABLE_ELEMENT_SELECTOR, type HighlightableElement } from './highlightRelated.ts'
 
 const PINNABLE_SELECTOR = '[data-term], [data-testid="narration"] [data-mention]'
@@ -7,14 +8,11 @@ const HOVERABLE_SELECTOR = `${PINNABLE_SELECTOR}, button[data-mention], ${HIGHLI
 const findClosest = ({ target }: Event, selector: string) =>
   (target instanceof Element && target.closest<HighlightableElement>(selector)) || undefined
 
-/**
- * Returns the hovered or focused element, or the text that the user pinned with a click or tap. Resets when `resetKey`
- * changes.
- */
-export function useHoveredElement(resetKey: unknown) {
+/** Returns the hovered or focused element, or the text that the user pinned with a click or tap. */
+export function useHoveredElement() {
+  const session = useSessionStore()
   const [hovered, setHovered] = useState<HighlightableElement>()
   const [pinned, setPinned] = useState<HighlightableElement>()
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new step puts a different sentence under the pointer
   useEffect(() => {
     const controller = new AbortController()
     const { signal } = controller
@@ -36,10 +34,20 @@ export function useHoveredElement(resetKey: unknown) {
     document.addEventListener('click', click, { signal })
     document.addEventListener('focusin', (event) => setHovered(findClosest(event, HOVERABLE_SELECTOR)), { signal })
     document.addEventListener('keydown', ({ key }) => key === 'Escape' && release(), { signal })
+    const readEvent = () => {
+      const { opened } = session.getState()
+      return opened?.frame.last ?? opened?.recording
+    }
+    let event = readEvent()
+    // A new step puts a different sentence under the pointer.
+    const unsubscribe = session.subscribe(() => {
+      if (event !== readEvent()) release()
+      event = readEvent()
+    })
     return () => {
       controller.abort()
-      release()
+      unsubscribe()
     }
-  }, [resetKey])
+  }, [session])
   return { mark: pinned ?? hovered, isHeld: pinned !== undefined }
 }

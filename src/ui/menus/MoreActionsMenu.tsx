@@ -1,5 +1,18 @@
 import { ChevronDown, ChevronRight } from 'lucide-react'
-import { createContext, type MouseEvent, type ReactNode, use, useState } from 'react'
+import {
+  createContext,
+  type Dispatch,
+  type MouseEvent,
+  memo,
+  type ReactNode,
+  type SetStateAction,
+  use,
+  useCallback,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react'
 import { createPortal } from 'react-dom'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
@@ -14,7 +27,15 @@ import {
 } from '../controls/openActionForm.ts'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { RunPageActionsContext } from '../stage/runPageActions.ts'
-import { type ActionEntries, type ActionEntry, type FormEntry, isEntryList, type MenuEntry } from './actionEntries.ts'
+import {
+  type ActionEntries,
+  type ActionEntry,
+  type CommandEntry,
+  type FormEntry,
+  flattenEntries,
+  haveSameButton,
+  type MenuEntry,
+} from './actionEntries.ts'
 import styles from './MoreActionsMenu.module.css'
 import { Popup } from './Popup.tsx'
 import { useSearchableActions } from './useSearchableActions.ts'
@@ -43,8 +64,13 @@ export function ActionList({ entries }: { entries: ActionEntries }) {
   const isInWhatIfList = useAreActionsInWhatIfList()
   const openForm = (label: string) => setOpenForm?.(label)
   useSearchableActions(entries, (label, isInMenu) => (isInMenu && !isInWhatIfList ? setRequested : openForm)(label))
-  const request =
-    requested === undefined ? undefined : { openForm: () => openForm(requested), end: () => setRequested(undefined) }
+  const request = useMemo(
+    () =>
+      requested === undefined
+        ? undefined
+        : { openForm: () => setOpenForm?.(requested), end: () => setRequested(undefined) },
+    [requested, setOpenForm],
+  )
   return (
     <FormRequestContext value={request}>
       <Entries entries={entries} />
@@ -56,10 +82,24 @@ export function ActionList({ entries }: { entries: ActionEntries }) {
 const FormRequestContext = createContext<{ openForm(): void; end(): void } | undefined>(undefined)
 
 function Entries({ entries }: { entries: ActionEntries }): ReactNode {
-  if (!entries) return null
-  // A skipped entry keeps its index, so a button keeps the focus when its label or its neighbors change.
-  if (isEntryList(entries)) return entries.map((entry, i) => <Entries key={i} entries={entry} />)
-  return typeof entries === 'function' ? <EntriesOfRun list={entries} /> : <Entry entry={entries} />
+  const listed = flattenEntries(entries)
+  const latest = useRef(listed)
+  useLayoutEffect(() => {
+    latest.current = listed
+  })
+  const findLatest = useCallback((id: string) => latest.current.find(([key]) => key === id)?.[1], [])
+  const [openMenu, setOpenMenu] = useState<string>()
+  // The menu's entry has gone, so the menu must not open again when the entry returns.
+  if (openMenu !== undefined && !listed.some(([key]) => key === openMenu)) setOpenMenu(undefined)
+  const openForm = use(ExpandedActionFormContext)
+  const areAllOpen = useAreActionsInWhatIfList() || use(FormRequestContext) !== undefined
+  return listed.map(([id, entry]) => {
+    if (typeof entry === 'function') return <EntriesOfRun key={id} list={entry} />
+    const mayFormBeOpen = 'fields' in entry && (!openForm || openForm[0] === entry.label)
+    const isMenuOpen = id === openMenu
+    const showsContent = areAllOpen || mayFormBeOpen || isMenuOpen
+    return <Entry key={id} {...{ id, entry, findLatest, showsContent, isMenuOpen, setOpenMenu }} />
+  })
 }
 
 function EntriesOfRun({ list }: { list: (opened: LoadedRun) => ActionEntries }) {
@@ -67,19 +107,51 @@ function EntriesOfRun({ list }: { list: (opened: LoadedRun) => ActionEntries }) 
   return <Entries entries={opened && list(opened)} />
 }
 
-function Entry({ entry }: { entry: ActionEntry }) {
-  const faultsSlot = useWhatIfSlots(({ faults }) => faults)
-  if (entry.isOnlyInWhatIfList && !faultsSlot) return null
-  return entry.isFault && faultsSlot ? createPortal(renderEntry(entry), faultsSlot) : renderEntry(entry)
+interface EntryProps {
+  readonly id: string
+  readonly entry: ActionEntry
+  /** Returns the entry of the current step. `entry` can be older, as long as its button is the same. */
+  readonly findLatest: (id: string) => ActionEntries
+  /** Whether more than the button is on screen. */
+  readonly showsContent: boolean
+  readonly isMenuOpen: boolean
+  readonly setOpenMenu: Dispatch<SetStateAction<string | undefined>>
 }
 
-function renderEntry(entry: ActionEntry): ReactNode {
+/** A step changes most entries, but hardly any button. So a closed entry renders only if its button changes. */
+const Entry = memo(
+  function Entry(props: EntryProps) {
+    const { entry } = props
+    const faultsSlot = useWhatIfSlots(({ faults }) => faults)
+    if (entry.isOnlyInWhatIfList && !faultsSlot) return null
+    return entry.isFault && faultsSlot ? createPortal(renderEntry(props), faultsSlot) : renderEntry(props)
+  },
+  (before, next) => !before.showsContent && !next.showsContent && haveSameButton(before.entry, next.entry),
+)
+
+function renderEntry({ id, entry, findLatest, isMenuOpen, setOpenMenu }: EntryProps): ReactNode {
   if ('element' in entry) return entry.element
-  if ('entries' in entry) return <ActionsMenu {...entry} />
-  if ('fields' in entry) return <Form key={entry.label} {...entry} />
-  const { label, hint, disabled, run, button } = entry
+  if ('entries' in entry) {
+    const setOpen = (isOpen: boolean) => setOpenMenu((open) => (isOpen ? id : open === id ? undefined : open))
+    return <ActionsMenu {...entry} isOpen={isMenuOpen} onOpenChange={setOpen} />
+  }
+  // An entry with the same button is of the same kind.
+  if ('fields' in entry)
+    return (
+      <Form
+        key={entry.label}
+        {...entry}
+        onOpenChange={(isOpen) => (findLatest(id) as FormEntry | undefined)?.onOpenChange?.(isOpen)}
+      />
+    )
+  const { label, hint, disabled, button } = entry
   return (
-    <Button title={hint} disabled={disabled} onClick={() => run?.()} {...button}>
+    <Button
+      title={hint}
+      disabled={disabled}
+      onClick={() => (findLatest(id) as CommandEntry | undefined)?.run?.()}
+      {...button}
+    >
       {button?.children ?? label}
     </Button>
   )
@@ -94,16 +166,20 @@ function Form({ open = true, onOpenChange, ...form }: FormEntry) {
   return <ActionForm {...form} open={open && state.open} onOpenChange={setOpen} />
 }
 
+interface ActionsMenuProps extends MenuEntry {
+  readonly isOpen: boolean
+  readonly onOpenChange: (isOpen: boolean) => void
+}
+
 /** A menu of buttons and forms. Inside another such menu, it is a submenu. */
-function ActionsMenu({ label, name = label, entries }: MenuEntry) {
-  const [isOpen, setOpenByUser] = useState(false)
+function ActionsMenu({ label, name = label, entries, isOpen, onOpenChange }: ActionsMenuProps) {
   const request = use(FormRequestContext)
   const closeParent = use(CloseMoreActionsMenuContext)
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const isInWhatIfList = useAreActionsInWhatIfList()
   if (isInWhatIfList || (request && closeParent)) return <Entries entries={entries} />
   const setOpen = (open: boolean) => {
-    setOpenByUser(open)
+    onOpenChange(open)
     request?.end()
   }
   const close = () => {

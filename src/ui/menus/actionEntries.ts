@@ -1,4 +1,5 @@
 import type { ComponentProps, ReactNode } from 'react'
+import { shallow } from 'zustand/shallow'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { ActionFormProps } from '../controls/ActionForm.tsx'
 import type { Button } from '../controls/Button.tsx'
@@ -51,3 +52,23 @@ export type ActionEntries =
 
 /** `Array.isArray` does not narrow a readonly array. */
 export const isEntryList = (entries: ActionEntries): entries is readonly ActionEntries[] => Array.isArray(entries)
+
+/** Lists the entries with keys. A skipped entry keeps its index, so a button keeps the focus when its neighbors change. */
+export function flattenEntries(entries: ActionEntries, key = ''): (readonly [key: string, entry: SingleEntry])[] {
+  if (!entries) return []
+  return isEntryList(entries) ? entries.flatMap((entry, i) => flattenEntries(entry, `${key}/${i}`)) : [[key, entries]]
+}
+
+type SingleEntry = Exclude<ActionEntries, false | undefined | readonly unknown[]>
+
+/** Whether two entries look the same while their menu or form is closed. */
+export function haveSameButton(a: ActionEntry, b: ActionEntry): boolean {
+  const listLooks = (entry: ActionEntry): unknown[] => {
+    if ('element' in entry) return ['element', entry.element]
+    if ('entries' in entry) return ['menu', entry.name]
+    if ('fields' in entry) return ['form', entry.open]
+    return ['command', entry.hint, entry.disabled, ...Object.entries(entry.button ?? {}).flat()]
+  }
+  const [first, second] = [a, b].map((one) => [one.label, one.isFault, one.isOnlyInWhatIfList, ...listLooks(one)])
+  return shallow(first, second)
+}

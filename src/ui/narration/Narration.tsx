@@ -1,16 +1,19 @@
-import { Fragment, type ReactNode, type Ref, useContext } from 'react'
-import { type Sentence, type SentenceSegment, sentenceToText } from '../../engine/record/stepNote.ts'
+import { type ComponentProps, type ComponentType, useContext } from 'react'
+import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { restoreFormulas } from '../../narration/story/formulaMarkup.ts'
-import { truncateLabel } from '../../scene/graphics/fitText.ts'
-import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
+import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import { useIsPresenting } from '../../store/view.ts'
 import { TextWithFormulas, useHasFormulas } from '../formula/TextWithFormulas.tsx'
-import { TextWithGlossaryTerms } from '../highlight/TextWithGlossaryTerms.tsx'
+import { renderGlossaryTerms, useLabGlossary } from '../highlight/TextWithGlossaryTerms.tsx'
 import { LectureHeadlineContext } from './lectureClaimContext.ts'
 import styles from './Narration.module.css'
-import { getPlainNodeChipStyle, NodeChip, type NodeChipStyleGetter } from './NodeChip.tsx'
+import { getPlainNodeChipStyle, type NodeChipStyleGetter } from './NodeChip.tsx'
+import { renderSegments } from './renderSegments.tsx'
+import { planSentenceLines } from './sentenceLines.ts'
 import { truncateLongWords } from './truncateLongWords.ts'
+import { useLineWidth } from './useLineWidth.ts'
 import { TimelineLaneProviderContext, useNodeChipStyle } from './useNodeChipStyle.ts'
-import { useSentenceBreaks } from './useSentenceBreaks.ts'
 
 interface NarrationProps {
   sentence: Sentence
@@ -29,7 +32,14 @@ interface NarrationProps {
  */
 export function Narration({ sentence, spoken = sentence, isLive = true, toneOf, keepsLongWords }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
-  const paragraph = useSentenceBreaks(sentenceToText(sentence))
+  const text = sentenceToText(sentence)
+  const [paragraph, lineWidth] = useLineWidth(text)
+  const lines = lineWidth === undefined ? undefined : planSentenceLines(sentence, lineWidth)
+  // A third line would push the figure down on a projector, and beside the column of a question.
+  const isPresenting = useIsPresenting()
+  const hasTwoLines = useCurrentLectureStopStore((stop) => stop.hasPanelColumn && !stop.task) || isPresenting
+  const exceedsTwoLines = hasTwoLines && lines !== undefined && lines.maxCount > 2
+  const isSmall = exceedsTwoLines || text.length > MAX_SENTENCE_LENGTH
   const hasFormulas = useHasFormulas()
   const spokenText = sentenceToText(hasFormulas ? restoreFormulas(spoken) : spoken)
 
@@ -38,6 +48,9 @@ export function Narration({ sentence, spoken = sentence, isLive = true, toneOf, 
       <NarrationWithoutAriaLive
         sentence={sentence}
         ref={paragraph}
+        breaks={isSmall ? undefined : lines?.breaks}
+        data-small={isSmall || undefined}
+        data-exceeds-two-lines={exceedsTwoLines || undefined}
         toneOf={toneOf ?? toneInRun}
         keepsLongWords={keepsLongWords}
         data-testid="narration"
@@ -63,10 +76,15 @@ export function NarrationWithoutAriaLive({
   sentence,
   toneOf = getPlainNodeChipStyle,
   keepsLongWords,
+  breaks = [],
   ...attributes
-}: Omit<NarrationProps, 'spoken' | 'isLive'> & { ref?: Ref<HTMLParagraphElement> }) {
+}: Omit<NarrationProps, 'spoken' | 'isLive'> & ComponentProps<'p'> & { breaks?: readonly boolean[] | undefined }) {
   const text = sentenceToText(sentence)
   const hasFormulas = useHasFormulas()
+  const glossary = useLabGlossary()
+  const lab: (TimelineLaneProvider & { SentenceText?: ComponentType<{ text: string }> }) | undefined =
+    useContext(TimelineLaneProviderContext)
+  const SentenceText = lab?.SentenceText
   // The key gives the browser's page translation a whole new paragraph, instead of only the changed words.
   return (
     <p
@@ -74,142 +92,16 @@ export function NarrationWithoutAriaLive({
       className={`${styles.narration} ${text.length > MAX_SENTENCE_LENGTH ? styles.long : ''}`}
       {...attributes}
     >
-      <SentenceSegments
-        sentence={hasFormulas ? restoreFormulas(sentence) : sentence}
-        toneOf={toneOf}
-        shorten={keepsLongWords ? (words) => words : truncateLongWords}
-      />
+      {renderSegments(hasFormulas ? restoreFormulas(sentence) : sentence, {
+        toneOf,
+        shorten: keepsLongWords ? (words) => words : truncateLongWords,
+        renderWords: (words) => (SentenceText ? <SentenceText text={words} /> : renderGlossaryTerms(words, glossary)),
+        hasFormulas,
+        breaks,
+      })}
     </p>
   )
 }
 
 /** A sentence with more characters than this gets a smaller font. This happens only if it contains long names. */
 export const MAX_SENTENCE_LENGTH = 150
-
-function SentenceSegments({
-  sentence,
-  toneOf,
-  shorten,
-}: { sentence: Sentence } & Pick<PieceProps, 'toneOf' | 'shorten'>) {
-  const { SentenceText } = { SentenceText: TextWithGlossaryTerms, ...useContext(TimelineLaneProviderContext) }
-  const followsNoun = (i: number): boolean => {
-    const before = sentence[i - 1]
-    return isNode(sentence[i]) && typeof before === 'string' && NOUN_OF_NODE.test(before)
-  }
-  const renderSentences = (text: string) =>
-    text.split(SPACE_BETWEEN_SENTENCES).map((part, j) => (
-      <Fragment key={j}>
-        {j > 0 && ' '}
-        {j > 0 && <br hidden />}
-        {keepValuesWhole(shorten(part), (words) => (
-          <SentenceText text={words} />
-        ))}
-      </Fragment>
-    ))
-  return sentence.map((segment, i) => {
-    if (typeof segment === 'string') {
-      const trimmed = followsNoun(i + 1) ? segment.trimEnd() : segment
-      const text = isNode(sentence[i - 1]) ? trimmed.replace(LEADING_PUNCTUATION, '') : trimmed
-      return <TextWithFormulas key={i} text={text} renderText={renderSentences} />
-    }
-    const next = sentence[i + 1]
-    const first = isNode(segment) && sentence.findIndex((other) => isNode(other) && other.node === segment.node) === i
-    const piece = <Piece key={i} segment={segment} toneOf={toneOf} first={first} shorten={shorten} />
-    if (!isNode(segment)) return piece
-    return (
-      <span key={i} className={styles.unbroken}>
-        {followsNoun(i) && ' '}
-        {piece}
-        {typeof next === 'string' && LEADING_PUNCTUATION.exec(next)?.[0]}
-      </span>
-    )
-  })
-}
-
-/** Matches a number with its unit, "2 of 3", a setting such as "W = 2", and a short list such as "[17, 18, 20]". */
-const VALUE_WITH_SPACES =
-  /(\b\d+(?:[.,]\d+)* (?:m?s|[kMG]B|of \d+)\b|\b[A-Za-z] = \d+\b|[([]\d{1,4}(?:, \d{1,4}){1,3}[)\]])/
-
-function keepValuesWhole(text: string, renderText = (part: string): ReactNode => part): ReactNode {
-  return text
-    .split(VALUE_WITH_SPACES)
-    .map((part, i) => (
-      <Fragment key={i}>
-        {i % 2 === 1 ? <span className={styles.unbroken}>{renderText(part)}</span> : renderText(part)}
-      </Fragment>
-    ))
-}
-
-const SPACE_BETWEEN_SENTENCES = /(?<=[.?!]”?) (?=\p{Lu}|$)/u
-
-/** Browsers may break a line between a node chip and the punctuation after it, so both are wrapped in one element. */
-const LEADING_PUNCTUATION = /^[.,:;)]+/
-
-/** A chip stays on the line of its noun, so the space between them moves into that element too. */
-const NOUN_OF_NODE = /\b(node|datanode|replica|worker|agent|client) $/i
-
-const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'object' && 'node' in segment
-
-/**
- * The number of characters that fit in one line on a phone. A longer message label is truncated here; the list of
- * in-flight messages shows it in full.
- */
-const MAX_LINE_LENGTH = 36
-
-/** A longer highlight may wrap, because it might not fit in a window that is 320 px wide. */
-const MAX_UNBROKEN_LENGTH = 28
-
-/** The ends of an interval stay on one line, as in "44 and 58" or "(44, 58]". */
-const FINAL_PAIR_OF_NUMBERS = /(\d+ and \d+|[([]\d+, \d+[)\]])$/
-
-interface PieceProps {
-  segment: Exclude<SentenceSegment, string>
-  first: boolean
-  shorten(text: string): string
-  toneOf: NodeChipStyleGetter
-}
-
-function Piece({ segment, first, toneOf, shorten }: PieceProps) {
-  if ('condition' in segment) {
-    const [start, end] = segment.condition.split(FINAL_PAIR_OF_NUMBERS)
-    return (
-      <mark className={`${styles.condition} ${styles.wraps}`}>
-        {start}
-        {end && <span className={styles.unbroken}>{end}</span>}
-      </mark>
-    )
-  }
-  const { kind, text } = sentenceSegmentToMentionedItem(segment)
-  const mention = { 'data-mention': kind, 'data-text': text }
-  if ('node' in segment)
-    return first ? (
-      <NodeChip isMention address={segment.node} label={segment.label} tone={toneOf(segment.node)} />
-    ) : (
-      <bdi {...mention} translate="no">
-        {truncateLongWords(segment.label ?? String(segment.node))}
-      </bdi>
-    )
-  if ('call' in segment)
-    return (
-      <code {...mention} dir="auto" title={segment.call.length > MAX_LINE_LENGTH ? segment.call : undefined}>
-        {truncateLabel(segment.call, MAX_LINE_LENGTH)}
-      </code>
-    )
-  if ('key' in segment)
-    return (
-      <span {...mention} className={styles.key} dir="auto" translate="no">
-        {segment.key}
-      </span>
-    )
-  if ('wrong' in segment)
-    return (
-      <strong {...mention} className={styles.wrong}>
-        {keepValuesWhole(segment.wrong)}
-      </strong>
-    )
-  return (
-    <mark {...mention} dir="auto" className={segment.change.length > MAX_UNBROKEN_LENGTH ? styles.wraps : undefined}>
-      <TextWithFormulas text={segment.change} renderText={(words) => keepValuesWhole(shorten(words))} />
-    </mark>
-  )
-}

@@ -12,30 +12,33 @@ import { useSteppingMode } from '../../store/player/player.ts'
 import { currentViewHeadline } from '../../store/player/viewHeadline.ts'
 import { useCurrentLectureStopStore, useLectureTask } from '../../store/presentedStop.ts'
 import { useStoreSelector } from '../../store/runStore.ts'
-import type { LoadedRun } from '../../store/session/openRun.ts'
+import { conclusionOf } from '../../store/session/conclusionOf.ts'
+import { useLoadedRun } from '../../store/session/session.ts'
 import { mainView, useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
 
 interface StepNarrationProps {
-  opened: LoadedRun
   /** Replaces the key step's headline. */
-  headline?: string
+  headline?: string | undefined
+  /** Whether the causes of the run's conclusion are still being tested. */
+  isTesting?: boolean
 }
 
 /**
  * The sentence above the figure. It is the first of these that exists: a preview of the user's pending action, a
  * question or task for the user, the error of a failed user function, the key step's headline, or a description of the event.
  */
-export function StepNarration({ opened, headline }: StepNarrationProps) {
+export function StepNarration({ headline, isTesting }: StepNarrationProps) {
   const said = useView((view) => view.narrationOverride)
   const asked = useView((view) => view.narrationPrompt)
   const task = useLectureTask()
   // A lecture opens a run at step 0 and then jumps to its screen. A screen reader must not speak the step in between.
   const isLoading = useCurrentLectureStopStore((stop) => stop.isLoading)
   const isKeyStepMode = useSteppingMode() === 'keySteps'
-  const narrated = useNarratedRun(opened)
+  const [opened, narrated] = [useLoadedRun(), useNarratedRun()]
   const toggles = useStoreSelector(mainView, (view) => view.toggles)
   const switchesChangedAtStep = useView((view) => view.switchesChangedAtStep)
+  if (opened === undefined || narrated === undefined) return null
   const viewHeadline = currentViewHeadline(narrated, { ...mainView.getState(), toggles, switchesChangedAtStep })
   const claim = isKeyStepMode
     ? (getHeadlineForUserCodeError(narrated) ??
@@ -52,5 +55,7 @@ export function StepNarration({ opened, headline }: StepNarrationProps) {
     (task && parseKeyStepHeadline(task.claim, opened.frame.addresses)) ??
     claim ??
     narrationForFrame(narrated.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
-  return <Narration sentence={sentence} spoken={isLoading ? [] : sentence} />
+  // Only the start of a conclusion is certain while the experiments run. A screen reader speaks it once, when it is whole.
+  const opening = isTesting && sentence === currentConclusion(narrated) ? conclusionOf(narrated)?.opening : undefined
+  return <Narration sentence={opening ?? sentence} spoken={isLoading || opening ? [] : sentence} />
 }

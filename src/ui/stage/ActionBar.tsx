@@ -1,4 +1,4 @@
-import { use, useState } from 'react'
+import { use, useMemo, useState } from 'react'
 import { ExpandedActionFormContext } from '../controls/openActionForm.ts'
 import type { ActionEntries } from '../menus/actionEntries.ts'
 import { ActionList, useHasSingleActionsMenu, useMoreMenuEntry } from '../menus/MoreActionsMenu.tsx'
@@ -18,17 +18,22 @@ interface ActionBarProps {
 
 /** Shows a lab's actions as a bar, as one menu on a phone, or in the "What if…" list. */
 export function ActionBar({ primary, actions, more, layerActions }: ActionBarProps) {
-  const openForm = useState<string>()
+  const [openLabel, setOpenLabel] = useState<string>()
+  const openForm = useMemo(() => [openLabel, setOpenLabel] as const, [openLabel])
   const isLayer = use(NodeMenusInStackLayerContext)
   const hasSingleMenu = useHasSingleActionsMenu()
   const viewSwitch = use(FigureViewSwitchContext)
   const moreMenu = useMoreMenuEntry(more)
-  if (isLayer && !viewSwitch && !layerActions) return null
-  const views = viewSwitch && (
-    <div className={styles.views} data-views>
-      {viewSwitch}
-    </div>
+  const views = useMemo(
+    () =>
+      viewSwitch && (
+        <div className={styles.views} data-views>
+          {viewSwitch}
+        </div>
+      ),
+    [viewSwitch],
   )
+  if (isLayer && !viewSwitch && !layerActions) return null
   const entries = [{ element: views }, isLayer ? layerActions : [actions, more !== undefined && moreMenu]]
   return (
     <div className={styles.bar}>

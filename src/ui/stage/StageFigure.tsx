@@ -20,8 +20,7 @@ import { VERTICAL_ARROW_DIRECTIONS } from '../verticalArrowKeys.ts'
 import { AnimatedMessages } from './AnimatedMessages.tsx'
 import type { DragBehaviorFactory } from './drag/dragBehavior.ts'
 import { FigureDragController } from './drag/FigureDragController.tsx'
-import { type FigureViews, ViewSwitch } from './figureViews.tsx'
-import { HoldStillDuringAnimation } from './HoldStillDuringAnimation.tsx'
+import { type FigureViews, useViewSwitch } from './figureViews.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import { FigureViewSwitchContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
@@ -190,6 +189,7 @@ export function StageFigure({
     setMenu({ nodes: [node], at: getMenuPosition(box.current, 'node', node), instruction })
     return true
   })
+  const viewSwitch = useViewSwitch(hasActivity ? undefined : views, toggles)
   const transform = toSvgTransform(space)
   return (
     <FigureSpaceContext value={space}>
@@ -273,13 +273,7 @@ export function StageFigure({
           />
         )}
         {target &&
-          createPortal(
-            // The switch names the view on screen, so it does not wait for the end of an animation.
-            <FigureViewSwitchContext value={views && !hasActivity && <ViewSwitch {...{ views, toggles }} />}>
-              <HoldStillDuringAnimation>{actions}</HoldStillDuringAnimation>
-            </FigureViewSwitchContext>,
-            target,
-          )}
+          createPortal(<FigureViewSwitchContext value={viewSwitch}>{actions}</FigureViewSwitchContext>, target)}
         {menu && 'nodes' in menu && (
           <ContextMenu
             at={menu.at}

@@ -1,5 +1,8 @@
+import { type ReactNode, useMemo } from 'react'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { useSetViewToggle } from '../../store/view.ts'
 import { SegmentedControl } from '../controls/SegmentedControl.tsx'
+import { useStableValue } from '../hooks/useStableValue.ts'
 
 /** A layer of a figure. A key step, a named view or the search can show or hide it. */
 export interface FigureToggle<Name extends string = string> {
@@ -27,17 +30,16 @@ export function useShowView(views: FigureViews | undefined): (label: string) => 
   }
 }
 
-/** Switches between the named views of a figure. */
-export function ViewSwitch({ views, toggles }: { views: FigureViews; toggles: Readonly<Record<string, boolean>> }) {
-  const showView = useShowView(views)
-  const [plain, ...rest] = views
-  const others = rest.filter((view) => view !== undefined)
-  return (
-    <SegmentedControl
-      label="View"
-      options={Object.fromEntries([plain, ...others.map(([label]) => label)].map((label) => [label, label]))}
-      value={others.findLast(([, name]) => toggles[name])?.[0] ?? plain}
-      onChange={showView}
-    />
-  )
+/** Returns the switch between the named views of a figure. The element changes only if a label or the view does. */
+export function useViewSwitch(views: FigureViews | undefined, toggles: Readonly<Record<string, boolean>>): ReactNode {
+  const stable = useStableValue(views, areEqualAsJson)
+  const [plain, ...others] = stable ?? []
+  const shown = others.findLast((view) => view && toggles[view[1]])?.[0] ?? plain
+  return useMemo(() => stable && shown !== undefined && <ViewSwitch views={stable} shown={shown} />, [stable, shown])
+}
+
+function ViewSwitch({ views, shown }: { views: FigureViews; shown: string }) {
+  const labels = views.flatMap((view) => (typeof view === 'string' ? view : (view?.[0] ?? [])))
+  const options = Object.fromEntries(labels.map((label) => [label, label]))
+  return <SegmentedControl label="View" options={options} value={shown} onChange={useShowView(views)} />
 }

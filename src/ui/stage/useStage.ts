@@ -1,11 +1,10 @@
-import { type RefObject, use, useEffect, useMemo, useRef } from 'react'
+import { type RefObject, useMemo, useRef } from 'react'
 import type { Address } from '../../engine/kernel/role.ts'
 import type { FigureArea } from '../../scene/graphics/figureSpace.ts'
 import { useChosenNode, useView } from '../../store/view.ts'
 import { type ElementSize, useElementSize } from '../hooks/useElementSize.ts'
 import { useSelectedNode } from '../hooks/useSelectedNode.ts'
 import { type FigureToggle, TABLE_VIEW_TOGGLE } from './figureViews.tsx'
-import { PreparedScenesContext, recordVisibleSize, UnseenStageSizeContext } from './useScene.ts'
 import { useFigureArea } from './zoom/figureZoom.ts'
 
 /** Everything that a lab needs to know about the stage (the area that holds the figure) to lay out its figure. */
@@ -25,6 +24,13 @@ export interface StageState<ToggleName extends string = never> {
   readonly toggles: Readonly<Record<ToggleName | 'table', boolean>>
 }
 
+/** Returns whether each layer is on: its value in `switches`, or else its default. */
+export const resolveToggles = (
+  options: readonly FigureToggle[],
+  switches: Readonly<Record<string, boolean>>,
+): Record<string, boolean> =>
+  Object.fromEntries([...options, TABLE_VIEW_TOGGLE].map(({ name, on }) => [name, switches[name] ?? on]))
+
 /** Measures the stage and reads its view settings. Pass the result to `StageFigure`. */
 export function useStage<ToggleName extends string>(
   toggleOptions: readonly FigureToggle<ToggleName>[],
@@ -32,13 +38,10 @@ export function useStage<ToggleName extends string>(
   const box = useRef<HTMLDivElement>(null)
   const switches = useView((view) => view.toggles)
   const toggles = useMemo(
-    () => Object.fromEntries([...toggleOptions, TABLE_VIEW_TOGGLE].map(({ name, on }) => [name, switches[name] ?? on])),
+    () => resolveToggles(toggleOptions, switches),
     [toggleOptions, switches],
   ) as StageState<ToggleName>['toggles']
-  const prepared = use(PreparedScenesContext)
-  const measured = useElementSize(box)
-  useEffect(() => recordVisibleSize(prepared, measured), [prepared, measured])
-  const size = use(UnseenStageSizeContext) ?? measured
+  const size = useElementSize(box)
   const area = useFigureArea(size)
   return {
     box,

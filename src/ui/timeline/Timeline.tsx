@@ -1,14 +1,13 @@
 import { GitBranch, SkipBack, Undo2 } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
-import type { ReactNode } from 'react'
+import { memo, type ReactNode } from 'react'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
+import { useTargetKeyStep } from '../../store/player/atCursor.ts'
 import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
-import { useTargetKeyStep } from '../../store/player/shownRun.tsx'
 import { getEarliestStepToRewindTo, getNextStepForPlayback } from '../../store/player/stops.ts'
-import { usePreferences } from '../../store/preferences.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { useLoadedRun, useSession } from '../../store/session/session.ts'
+import { useLoadedRun, useRunWithoutCursor, useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
 import { IconButton } from '../controls/IconButton.tsx'
 import menu from '../menus/ContextMenu.module.css'
@@ -47,6 +46,8 @@ interface TimelineProps {
   readonly lab: TimelineLaneProvider
   /** Set while the stage shows a space-time diagram of its own. */
   readonly hidesDiagram: boolean
+  /** Whether the Messages drawer is open. */
+  readonly showsMessages: boolean
   /** The buttons that open the panels. */
   readonly children: ReactNode
 }
@@ -55,11 +56,10 @@ interface TimelineProps {
  * The bar at the bottom of the page: the playback controls, the step counter and the scrubber. The Messages drawer adds
  * a space-time diagram on the scrubber's axis.
  */
-export function Timeline({ lab, hidesDiagram, children }: TimelineProps) {
+export function Timeline({ lab, hidesDiagram, showsMessages, children }: TimelineProps) {
   const opened = useLoadedRun()
   const mode = useSteppingMode()
   const targetKeyStep = useTargetKeyStep()
-  const showsMessages = usePreferences((preferences) => preferences.showsMessages)
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
   const atStart = (targetKeyStep ?? opened.cursor) === getEarliestStepToRewindTo(opened, mode)
   return (
@@ -78,7 +78,7 @@ export function Timeline({ lab, hidesDiagram, children }: TimelineProps) {
       />
       <div className={styles.count}>
         <StepCounter opened={opened} />
-        <BranchPicker opened={opened} />
+        <BranchPicker />
         <UndoButton />
       </div>
       <RecordingProgress opened={opened} />
@@ -110,7 +110,7 @@ export function Timeline({ lab, hidesDiagram, children }: TimelineProps) {
 }
 
 /** Undoes the user's last action. Renders nothing if there is nothing to undo. */
-function UndoButton() {
+const UndoButton = memo(function UndoButton() {
   const entry = useSession((session) => entryToUndo(session.undoHistory))
   if (entry === undefined) return null
   return (
@@ -124,14 +124,15 @@ function UndoButton() {
       <Undo2 size={15} />
     </button>
   )
-}
+})
 
 /** A menu for switching between the session's branches. Renders nothing if there is only one branch. */
-function BranchPicker({ opened }: { opened: LoadedRun }) {
+const BranchPicker = memo(function BranchPicker() {
+  const opened = useRunWithoutCursor()
   const switchTo = useSession((session) => session.switchTo)
+  if (opened === undefined || opened.tree.branches.length < 2) return null
   const { tree, branch, protocol } = opened
   const { branches } = tree
-  if (branches.length < 2) return null
   const description = describeBranch(opened, branch)
   return (
     <DropdownMenu.Root modal={false}>
@@ -153,4 +154,4 @@ function BranchPicker({ opened }: { opened: LoadedRun }) {
       </MenuContent>
     </DropdownMenu.Root>
   )
-}
+})

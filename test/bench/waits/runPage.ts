@@ -18,6 +18,22 @@ const crashToConclusion = (lesson: string, step: number, node: string): Wait => 
     }),
 })
 
+/** From the request of a lesson, with an empty cache, until its figure is painted and responds to keys. */
+const lessonReady = (lesson: string): Wait => ({
+  name: `Until the lesson ${lesson} is ready*`,
+  target: 0.7,
+  measure: (build) =>
+    withLaptop(build, async (page) => {
+      await slowDownCpu(page)
+      await page.goto(`${build.site}#/${lesson.split('-')[0]}/${lesson}`, { waitUntil: 'commit' })
+      return page.evaluate(async (selector) => {
+        while (!document.querySelector(selector)) await new Promise(requestAnimationFrame)
+        await new Promise(requestAnimationFrame)
+        return performance.now()
+      }, `${RECORDED_RUN} [data-stage] svg [data-node]`)
+    }),
+})
+
 const simulateDeliveryOrders: Wait = {
   name: 'Simulate the 24 delivery orders of a get*',
   measure: (build) =>
@@ -30,6 +46,7 @@ const simulateDeliveryOrders: Wait = {
 }
 
 export const RUN_PAGE_WAITS: readonly Wait[] = [
+  ...['chord-join-50', 'quorum-put-k14', 'mesos-two-frameworks', 'mapreduce-word-count'].map(lessonReady),
   crashToConclusion('chord-join-50', 3, '58'),
   crashToConclusion('quorum-put-k14', 4, 'N1'),
   crashToConclusion('mesos-two-frameworks', 6, 'master'),

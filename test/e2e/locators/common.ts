@@ -67,6 +67,7 @@ export const common = {
   labNavigation: byRole('navigation', 'Topics and teaching'),
   topicLine: (scope: Scope) => scope.locator('[data-topic-line]'),
   summary: byRole('region', 'Summary'),
+  showSummary: button('Show the summary'),
   panelToggles: byRole('group', 'Panels'),
   sidebarTabs: byRole('group', 'Sidebar tabs'),
   crashItem: menuItem(/^Crash/),

@@ -1,28 +1,26 @@
 /** @module-tag slow */
 import { render, waitFor } from '@testing-library/react'
-import { use, useEffect } from 'react'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { NextStepsPreparer } from '../../../src/app/run-page/NextStepsPreparer.tsx'
+import { KeyStepTogglesProvider, SessionBeforeDeliveryProvider } from '../../../src/app/presenter/KeyStepScope.tsx'
 import { loadProtocol } from '../../../src/narration/registry.ts'
-import { renderInBackground } from '../../../src/store/player/backgroundRender.ts'
 import { jumpToStep, switchSteppingMode, usePlayer } from '../../../src/store/player/player.ts'
-import { BackgroundRenderer, useTargetKeyStep } from '../../../src/store/player/shownRun.tsx'
 import { listStepsVisitedInKeyStepMode } from '../../../src/store/player/stops.ts'
 import { mainSession, useLoadedRun } from '../../../src/store/session/session.ts'
-import { PreparedScenesContext, recordVisibleSize, useScene } from '../../../src/ui/stage/useScene.ts'
+import { useScene } from '../../../src/ui/stage/useScene.ts'
+import { useSceneInput } from '../../../src/ui/stage/useSceneInput.ts'
+import { useStage } from '../../../src/ui/stage/useStage.ts'
 import { opened, scenarioOf } from './testLab.ts'
 
-const buildScene = vi.fn(({ cursor, target }) => `${cursor} to ${target}`)
-const committed = []
+const buildScene = vi.fn(({ frame, isAnimating }) => ({ text: `${frame.cursor} ${isAnimating}` }))
+const TOGGLES = []
+const SIZE = { width: 390, height: 500 }
+const shown = new Set()
 
 function Figure() {
-  const scene = useScene(buildScene, { cursor: useLoadedRun().cursor, target: useTargetKeyStep() })
-  const prepared = use(PreparedScenesContext)
-  useEffect(() => {
-    recordVisibleSize(prepared, { width: 390, height: 500 })
-    committed.push(scene)
-  }, [prepared, scene])
-  return <p>{scene}</p>
+  const stage = { ...useStage(TOGGLES), size: SIZE }
+  const scene = useScene(stage, buildScene, useSceneInput(useLoadedRun(), stage))
+  shown.add(scene)
+  return <p>{scene.text}</p>
 }
 
 let keySteps = []
@@ -37,56 +35,24 @@ beforeEach(async () => {
   keySteps = listStepsVisitedInKeyStepMode(opened())
   jumpToStep(keySteps[1])
   buildScene.mockClear()
-  committed.length = 0
+  shown.clear()
 })
 
-test('the scenes of the next press are built while the page is idle, and are not shown before the press', async () => {
+test('the scenes of the next press are built while the page is idle, and the press builds none', async () => {
   const { container } = render(
-    <BackgroundRenderer>
-      <NextStepsPreparer>
+    <KeyStepTogglesProvider>
+      <SessionBeforeDeliveryProvider>
         <Figure />
-      </NextStepsPreparer>
-    </BackgroundRenderer>,
+      </SessionBeforeDeliveryProvider>
+    </KeyStepTogglesProvider>,
   )
   // The previous key step is prepared last.
-  await waitFor(() => expect(buildScene).toHaveBeenCalledWith({ cursor: keySteps[0], target: undefined }))
-  expect([opened().cursor, committed]).toEqual([keySteps[1], [`${keySteps[1]} to undefined`]])
+  await waitFor(() => expect(buildScene).toHaveReturnedWith({ text: `${keySteps[0]} false` }))
+  expect([opened().cursor, shown.size]).toEqual([keySteps[1], 1])
 
   buildScene.mockClear()
   usePlayer.getState().forward()
-  await waitFor(() => expect(container.textContent).toBe(`${keySteps[2]} to undefined`))
-  expect(committed.length).toBeGreaterThan(2)
-  expect(buildScene.mock.results.filter(({ value }) => committed.includes(value))).toEqual([])
-})
-
-test('the next move starts only when its step is on screen', async () => {
-  const { container } = render(
-    <BackgroundRenderer>
-      <Figure />
-    </BackgroundRenderer>,
-  )
-  const before = container.textContent
-  const shownAtStart = new Promise((resolve) =>
-    renderInBackground(
-      () => mainSession.getState().goTo(1),
-      () => resolve(container.textContent),
-    ),
-  )
-  await Promise.resolve()
-  expect(container.textContent).toBe(before)
-  expect(await shownAtStart).toBe('1 to undefined')
-})
-
-test('a press counts while a step is rendered in the background', async () => {
-  const { container } = render(
-    <BackgroundRenderer>
-      <Figure />
-    </BackgroundRenderer>,
-  )
-  const startMove = vi.fn()
-  renderInBackground(() => mainSession.getState().goTo(keySteps[1] + 1), startMove)
-  jumpToStep(keySteps[3])
-  await Promise.resolve()
-  expect(container.textContent).toBe(`${keySteps[3]} to undefined`)
-  expect(startMove).not.toHaveBeenCalled()
+  await waitFor(() => expect(shown.size).toBeGreaterThan(2))
+  await waitFor(() => expect([opened().cursor, container.textContent.split(' ')[1]]).toEqual([keySteps[2], 'false']))
+  expect(buildScene.mock.results.filter(({ value }) => shown.has(value))).toEqual([])
 })

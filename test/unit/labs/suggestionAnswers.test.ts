@@ -4,7 +4,7 @@ import { trySuggestion } from '../../../src/app/outcome/askedQuestion.ts'
 import { LABS } from '../../../src/labs/registry.ts'
 import { findOutcomeValue } from '../../../src/narration/story/outcome.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
-import { conclusionOf, testedRunOf } from '../../../src/store/session/conclusionOf.ts'
+import { outcomeReportOf, untestedRunOf } from '../../../src/store/session/conclusionOf.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
 import { factsAfterSuggestion } from '../../support/lessons.ts'
 
@@ -31,8 +31,8 @@ test.each(suggestions.filter(({ measure }) => measure))(
     await loadBuiltInScenario(name)
     await factsAfterSuggestion(lessons, name, trySuggestion)
     const { opened } = mainSession.getState()
-    const answer = findOutcomeValue(testedRunOf(opened).outcome, measure)
+    const answer = findOutcomeValue(untestedRunOf(opened).outcome, measure)
     expect(answer).toBeDefined()
-    expect(conclusionOf(opened).statements[0].value.id).toBe(answer.id)
+    expect(outcomeReportOf(opened).toldValues[0].id).toBe(answer.id)
   },
 )

@@ -3,19 +3,20 @@ import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vite
 import { describeChangesOfRun } from '../../../src/app/outcome/describeChanges.ts'
 import { sentenceToText } from '../../../src/engine/record/stepNote.ts'
 import { serializeScenario } from '../../../src/engine/scenario/parse.ts'
+import { withExperiments } from '../../../src/narration/causes/runExperiments.ts'
 import { explainRecordedRun } from '../../../src/narration/story/explainRun.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import { keyStepsOfRun } from '../../../src/store/player/keySteps.ts'
 import { setLectureKeySteps } from '../../../src/store/player/lectureKeySteps.ts'
 import { switchSteppingMode } from '../../../src/store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../../src/store/presentedStop.ts'
-import { experimentResults, testedRunOf } from '../../../src/store/session/conclusionOf.ts'
+import { testCausesOfMainRun } from '../../../src/store/session/analyzeMainRun.ts'
+import { analysisOf, outcomeTableOf } from '../../../src/store/session/conclusionOf.ts'
 import { editScenario } from '../../../src/store/session/editScenario.ts'
-import { finishedRunOf } from '../../../src/store/session/finishedRunOf.ts'
+import { finishedRunOf, finishedRunOf } from '../../../src/store/session/finishedRunOf.ts'
 import { scenarioOfCurrentBranch } from '../../../src/store/session/openRun.ts'
 import { performAction } from '../../../src/store/session/performAction.ts'
 import { mainSession } from '../../../src/store/session/session.ts'
-import { testCausesOfMainRun } from '../../../src/store/session/testCauses.ts'
 import { formatLink, parseLink } from '../../../src/store/url/link.ts'
 import { resolveLink } from '../../../src/store/url/resolveLink.ts'
 import { publicLecture } from '../../support/lectures.ts'
@@ -108,23 +109,21 @@ describe('a what-if in a lecture', { tags: ['slow'] }, () => {
   })
 
   test('tells the user’s changes from the faults of a stop’s own scenario', async () => {
-    const listChanges = async () => {
-      await testCausesOfMainRun(true)
-      return testedRunOf(opened()).experiments.map(({ changes: [change] }) => [
+    const listChanges = () =>
+      withExperiments(opened().protocol, finishedRunOf(opened())).experiments.map(({ changes: [change] }) => [
         change.action?.do ?? change.settings[0],
         change.isByUser,
       ])
-    }
     await showScreen('chapter-quorums', 'two-replies-disagree', 1)
     await act({ do: 'crash', node: 'N2' })
-    expect(await listChanges()).toEqual([
+    expect(listChanges()).toEqual([
       ['crash', true],
       ['drop', false],
     ])
     await showScreen('chapter-quorums', 'two-replies-disagree', 1)
     editScenario('R', (old) => ({ ...old, config: { ...old.config, r: 1 } }))
     await waitForRecording()
-    expect(await listChanges()).toEqual([
+    expect(listChanges()).toEqual([
       ['config.r', true],
       ['drop', false],
     ])
@@ -150,7 +149,7 @@ describe('the cause experiments of the page', { tags: ['slow'] }, () => {
   test('give the last key step the conclusion of `explain`, and keep the frame', async () => {
     await dropRead()
     const before = opened()
-    expect(testedRunOf(before).experiments).toEqual([])
+    expect(outcomeTableOf(before).columns).toEqual([])
     await testCausesOfMainRun()
     const { protocol, recording, scenario } = before
     const { conclusion, causes } = explainRecordedRun(protocol, scenarioOfCurrentBranch(before), recording, scenario)
@@ -162,20 +161,20 @@ describe('the cause experiments of the page', { tags: ['slow'] }, () => {
 
   test('stop when the run is replaced, and start again when it returns', async () => {
     await dropRead()
-    const { recording } = opened()
+    const replaced = opened()
     const testing = testCausesOfMainRun()
     mainSession.getState().undo()
     await testing
-    expect(experimentResults.has(recording)).toBe(false)
+    expect(analysisOf(replaced)).toBeUndefined()
     mainSession.getState().redo()
     await testCausesOfMainRun()
-    expect(experimentResults.get(recording).isTooLarge).toBe(false)
+    expect(analysisOf(replaced).isTooLarge).toBe(false)
   })
 
   test('report a run with too many changes', async () => {
     await showScreen('lecture-1', 'node-50-joins', 0)
     await act(Array.from({ length: 13 }, (_, i) => ({ do: i % 2 ? 'recover' : 'crash', node: 58 })))
     await testCausesOfMainRun()
-    expect(experimentResults.get(opened().recording)).toMatchObject({ isTooLarge: true, tested: { experiments: [] } })
+    expect(analysisOf(opened())).toMatchObject({ isTooLarge: true, table: { columns: [] } })
   })
 })

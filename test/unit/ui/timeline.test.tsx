@@ -39,12 +39,11 @@ beforeEach(async () => {
   if (!parsed.ok) throw new Error(`${name} is refused`)
   await mainSession.getState().open(parsed.scenario, { builtIn: name }, { cursor: 8 })
   mainView.setState({ hoveredMessage: undefined })
-  usePreferences.setState({ showsMessages: true })
 })
 
 describe('the step counter', () => {
   test('shows the current step, the number of steps and the messages in flight', () => {
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     const count = region().querySelector('[data-counter]').textContent
     expect(numbersIn(count)).toEqual([8, 16])
     expect(count).toMatchInlineSnapshot(`"Step 8 of 16"`)
@@ -56,7 +55,7 @@ describe('the step counter', () => {
 
   test('shows no number at the end of the run', () => {
     act(() => mainSession.getState().goTo(16))
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     expect(region().querySelector('[data-counter]').textContent).not.toMatch(/\d/)
   })
 })
@@ -64,7 +63,7 @@ describe('the step counter', () => {
 describe('the playback controls', () => {
   test('step forward and back, and go to the end and to the start', async () => {
     const user = userEvent.setup()
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     await user.click(timeline.stepForward())
     expect(cursor()).toBe(9)
     await user.click(timeline.stepBack())
@@ -81,7 +80,7 @@ describe('the playback controls', () => {
 
   test('play and pause', async () => {
     const user = userEvent.setup()
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     await user.click(timeline.play())
     expect(usePlayer.getState().playing).toBe(true)
     await user.click(timeline.pause())
@@ -90,7 +89,7 @@ describe('the playback controls', () => {
 
   test('set the speed', async () => {
     const user = userEvent.setup()
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     await user.click(timeline.speedMenu(1))
     await user.click(screen.getByRole('menuitemradio', { name: '2×' }))
     expect(usePlayer.getState().speed).toBe(2)
@@ -100,7 +99,7 @@ describe('the playback controls', () => {
 
 describe('the scrubber', () => {
   test('is a slider over the steps whose value text describes the current step', () => {
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     expect(scrubber()).toHaveAttribute('min', '0')
     expect(scrubber()).toHaveAttribute('max', '16')
     expect(scrubber()).toHaveValue('8')
@@ -112,7 +111,7 @@ describe('the scrubber', () => {
   })
 
   test('moves when its value is set', () => {
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     fireEvent.change(scrubber(), { target: { value: '3' } })
     expect(cursor()).toBe(3)
   })
@@ -125,7 +124,7 @@ describe('the scrubber', () => {
   ])('handles %s once, without passing it on to the page', (key, step) => {
     const page = vi.fn()
     document.addEventListener('keydown', page)
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     fireEvent.keyDown(scrubber(), { key })
     document.removeEventListener('keydown', page)
     expect(cursor()).toBe(step)
@@ -135,14 +134,14 @@ describe('the scrubber', () => {
   test('leaves other keys to the page', () => {
     const page = vi.fn()
     document.addEventListener('keydown', page)
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     fireEvent.keyDown(scrubber(), { key: ' ' })
     document.removeEventListener('keydown', page)
     expect(page).toHaveBeenCalledOnce()
   })
 
   test('follows the pointer, and does not jump when the thumb is grabbed', () => {
-    const { container } = render(<Timeline lab={lab} />)
+    const { container } = render(<Timeline lab={lab} showsMessages />)
     const handle = container.querySelector('[data-scrubber]') as HTMLElement
     const x = (step: number) => (1064 / 16) * step
     // When paused with a message in flight, the thumb is halfway to the next step.
@@ -161,14 +160,14 @@ describe('the scrubber', () => {
 describe('the markers on the track', () => {
   test('go to their key steps when clicked', async () => {
     const user = userEvent.setup()
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     await user.click(markAt(11))
     expect(cursor()).toBe(11)
     expect(markAt(11)).toHaveAttribute('aria-current', 'step')
   })
 
   test('are hidden beyond the cursor while the user predicts', () => {
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     act(() => mainView.setState({ revealsFuture: false }))
     expect([markAt(7) !== null, markAt(11), markAt(16)]).toEqual([true, null, null])
     act(() => mainView.setState({ revealsFuture: true }))
@@ -177,13 +176,13 @@ describe('the markers on the track', () => {
 
 describe('the diagram', () => {
   test('clicking an event goes to its step', () => {
-    const { container } = render(<Timeline lab={lab} />)
+    const { container } = render(<Timeline lab={lab} showsMessages />)
     fireEvent.click(container.querySelector('[data-event="3"] circle') as Element)
     expect(cursor()).toBe(3)
   })
 
   test('hovering over a message highlights it on the stage and shows a tooltip', () => {
-    const { container } = render(<Timeline lab={lab} />)
+    const { container } = render(<Timeline lab={lab} showsMessages />)
     fireEvent.pointerMove(container.querySelector('[data-message="1"] path') as Element)
     expect(mainView.getState().hoveredMessage).toBe(1)
     expect(screen.getByRole('tooltip')).toHaveTextContent('join(50)50 → 15')
@@ -191,20 +190,20 @@ describe('the diagram', () => {
   })
 
   test('a message that is hovered on the stage is highlighted in the diagram', () => {
-    const { container } = render(<Timeline lab={lab} />)
+    const { container } = render(<Timeline lab={lab} showsMessages />)
     act(() => mainView.getState().hoverMessage(3))
     expect(container.querySelector('[data-message="3"]')).toHaveAttribute('data-highlighted')
     expect(screen.queryByRole('tooltip')).not.toBeInTheDocument()
   })
 
   test('messages are marked as past, current or future', () => {
-    const { container } = render(<Timeline lab={lab} />)
+    const { container } = render(<Timeline lab={lab} showsMessages />)
     const tense = (id: number) => container.querySelector(`[data-message="${id}"]`)?.getAttribute('data-tense')
     expect([6, 7, 8].map(tense)).toEqual(['past', 'now', 'future'])
   })
 
   test('shows the details of a step from the keyboard', () => {
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     const probe = timeline.stepDetails()
     act(() => probe.focus())
     const heading = within(screen.getByRole('tooltip')).getByText(/^\D*8$/)
@@ -214,7 +213,7 @@ describe('the diagram', () => {
   })
 
   test('has an equivalent table', () => {
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     const rows = within(screen.getByRole('table')).getAllByRole('row')
     expect(rows).toHaveLength(17)
     expect(rows[2]).toHaveTextContent(`210 ms${describeStepEvent(opened().recording.step(2), opened().protocol)}`)
@@ -223,7 +222,7 @@ describe('the diagram', () => {
 
 describe('branches', () => {
   test('have no menu while there is only one branch', () => {
-    render(<Timeline lab={lab} />)
+    render(<Timeline lab={lab} showsMessages />)
     // The speed menu is the only one.
     expect([...region().querySelectorAll('[aria-haspopup]')]).toEqual([timeline.speedMenu(1)])
   })
@@ -234,7 +233,7 @@ describe('branches', () => {
       mainSession.getState().goTo(10)
       mainSession.getState().act({ do: 'drop', message: 9 })
     })
-    const { container } = render(<Timeline lab={lab} />)
+    const { container } = render(<Timeline lab={lab} showsMessages />)
     expect(region()).toHaveAttribute('data-branch', '1')
     expect(container.querySelector('[data-fork="10"]')).toBeInTheDocument()
     await user.click(timeline.branchMenu(2, 2))
@@ -265,6 +264,6 @@ describe('the presenter bar', () => {
 
 test('a page without a scenario has an empty timeline', () => {
   mainSession.setState({ opened: undefined })
-  render(<Timeline lab={lab} />)
+  render(<Timeline lab={lab} showsMessages />)
   expect(region()).toBeEmptyDOMElement()
 })

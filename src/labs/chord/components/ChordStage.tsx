@@ -63,7 +63,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const pointAtFingers = (range: FingerIndexRange | undefined) => setPointed(range && { frame, chosen, range })
   const { without, instead } = scenarioOfCurrentBranch(opened)
   const [isMutated, isMomentShown] = [(without ?? instead) !== undefined, moment?.isShown === true]
-  const scene = useScene(buildChordScene, input, {
+  const scene = useScene(stage, buildChordScene, input, {
     camera,
     hovered,
     pointedFingers,

@@ -22,7 +22,7 @@ function Stage({ model }: { model: CustomProtocolViewModel }) {
   const { module, violatedInvariants } = model
   const stage = useStage(NO_TOGGLES)
   const input = useSceneInput(model, stage)
-  const scene = useScene(buildCustomProtocolScene, input, violatedInvariants)
+  const scene = useScene(stage, buildCustomProtocolScene, input, violatedInvariants)
   return (
     <StageFigure
       stage={stage}

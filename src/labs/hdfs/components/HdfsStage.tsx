@@ -38,7 +38,7 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const followedBlock = useIsRaceAgainstRepair(opened.scenario) ? RACING_BLOCK : undefined
   const task = useLectureTask()
   const hasLimitedMoves = task !== undefined || opened.scenario.allowed !== undefined
-  const scene = useScene(buildHdfsScene, input, followedBlock, hasLimitedMoves)
+  const scene = useScene(stage, buildHdfsScene, input, followedBlock, hasLimitedMoves)
   const { config, chosen } = input
   const { viewModel, blocks, space } = scene
   const racks = scene.kind === 'racks' ? scene : undefined

@@ -6,6 +6,7 @@ import type { JobColumn } from '../layout/columnWidths.ts'
 import type { JobFigureAtStep } from '../layout/jobFrameLayout.ts'
 import { findJobFigureBox, JOB_TEXT_SIZE } from '../layout/jobLayout.ts'
 import type { JobFocus } from '../model/jobPhase.ts'
+import { selectMapTaskData, selectReduceTaskData, selectSplitData } from './boxes/boxData.ts'
 import { JOB_LEADER_LINE, type JobBoxProps } from './boxes/boxParts.tsx'
 import { chooseSplitTitles, InputSplitBox } from './boxes/InputSplitBox.tsx'
 import { FoldedMapOutputBox, MapOutputBox } from './boxes/MapOutputBox.tsx'
@@ -59,9 +60,7 @@ function JobColumns({ drawing, showsLoads }: { drawing: JobFigureAtStep; showsLo
   ) {
     return items.map((item) => {
       const box = findJobFigureBox(layout, column, item.index)
-      return (
-        box && <g key={item.index}>{draw(item, { box, drawing, active: active.has(`${column} ${item.index}`) })}</g>
-      )
+      return box && <g key={item.index}>{draw(item, { box, layout, active: active.has(`${column} ${item.index}`) })}</g>
     })
   }
   // While the input is being written, its replicas take the place of the map tasks.
@@ -71,19 +70,19 @@ function JobColumns({ drawing, showsLoads }: { drawing: JobFigureAtStep; showsLo
     <MarkedKeyContext value={markedKey}>
       <g data-has-subject={drawing.hasSubject}>
         {drawColumn('split', viewModel.splits, (split, props) => (
-          <InputSplitBox {...props} split={split} title={splitTitles[split.index] ?? ''} />
+          <InputSplitBox {...props} data={selectSplitData(drawing, split)} title={splitTitles[split.index] ?? ''} />
         ))}
         {drawColumn('map', maps, (map, props) => (
-          <MapTaskBox {...props} map={map} />
+          <MapTaskBox {...props} data={selectMapTaskData(drawing, map)} />
         ))}
         {drawColumn('combined', viewModel.maps, (map, props) => (
-          <FoldedMapOutputBox {...props} map={map} />
+          <FoldedMapOutputBox {...props} data={selectMapTaskData(drawing, map)} />
         ))}
         {drawColumn('partition', viewModel.maps, (map, props) => (
-          <MapOutputBox {...props} map={map} />
+          <MapOutputBox {...props} data={selectMapTaskData(drawing, map)} />
         ))}
         {drawColumn('reduce', viewModel.reduces, (reduce, props) => (
-          <ReduceTaskBox {...props} reduce={reduce} showsLoad={showsLoads} />
+          <ReduceTaskBox {...props} data={selectReduceTaskData(drawing, reduce)} showsLoad={showsLoads} />
         ))}
         {drawColumn('output', viewModel.outputs, (output, props) => (
           <OutputFileBox {...props} output={output} />

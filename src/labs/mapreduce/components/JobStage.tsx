@@ -71,7 +71,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const chooseFocus = useCallback((focus: JobFocus) => setChosen({ cursor, focus }), [cursor])
   const chosenFocus = chosen?.cursor === cursor ? chosen.focus : undefined
   const { canAddWorker, movable } = findAllowedJobGestures(opened, input)
-  const scene = useScene(buildJobScene, input, {
+  const scene = useScene(stage, buildJobScene, input, {
     followed: word === undefined ? undefined : { word, isNarrated },
     chosenFocus,
     canAddWorker,

@@ -1,9 +1,8 @@
 import { type CSSProperties, createContext, useContext } from 'react'
-import { createArray, maxOverItems } from '../../../engine/text/collections.ts'
+import { createArray } from '../../../engine/text/collections.ts'
 import { fitSquaresInArea } from '../../../scene/graphics/evenDivision.ts'
 import { type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
 import { TONES } from '../../../scene/graphics/tones.ts'
-import type { JobBoxProps } from '../components/boxes/boxParts.tsx'
 import type { PositionedWordOrPair } from '../layout/text/boxText.ts'
 import { monospaceCharWidth, PILL_PADDING, svgDxToNarrowPunctuation } from '../layout/text/flowTokens.ts'
 import styles from './ClickableWords.module.css'
@@ -60,14 +59,15 @@ interface PairDotsProps {
   keys: readonly string[]
   count: number | undefined
   area: PixelRect
-  drawing: JobBoxProps['drawing']
+  /** The number of pairs of the largest map task. */
+  most: number
 }
 
 /** Draws one dot for each pair. If the largest map task has too many pairs for that, all tasks get bars of one scale. */
-export function PairDots({ keys, count = keys.length, area, drawing: { viewModel } }: PairDotsProps) {
+export function PairDots({ keys, count = keys.length, area, most: mostOfTasks }: PairDotsProps) {
   const markedKey = useContext(MarkedKeyContext)
   const layOutDots = (dots: number) => fitSquaresInArea(dots, area, 8, 17)
-  const most = maxOverItems(viewModel.maps, ({ pairs = 0 }) => pairs, count)
+  const most = Math.max(mostOfTasks, count)
   const lastDot = layOutDots(most).boxAt(most - 1)
   if (count === 0 || area.height < 8) return null
   if (lastDot.y + lastDot.height > area.y + area.height + 1) {

@@ -1,6 +1,7 @@
 import { type BezierCurve, type PixelRect, rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { JobFigureAtStep } from './jobFrameLayout.ts'
-import { findJobFigureBox } from './jobLayout.ts'
+import type { InputSplitViewModel } from '../model/inputSplits.ts'
+import type { JobViewModel } from '../model/jobViewModel.ts'
+import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
 import type { PositionedWordOrPair } from './text/boxText.ts'
 import { layOutSplitText } from './text/splitText.ts'
 
@@ -15,10 +16,10 @@ interface EmittedPairToken extends PositionedWordOrPair {
  */
 export function findOriginsOfPairs(
   pairs: readonly PositionedWordOrPair[],
-  index: number,
-  { layout, viewModel: { splits, shape } }: Pick<JobFigureAtStep, 'layout' | 'viewModel'>,
+  { split, shape }: { split: InputSplitViewModel | undefined; shape: JobViewModel['shape'] },
+  layout: JobLayout,
 ): readonly EmittedPairToken[] {
-  const [split, box] = [splits[index], findJobFigureBox(layout, 'split', index)]
+  const box = split && findJobFigureBox(layout, 'split', split.index)
   if (pairs.length === 0 || !split || !box) return pairs
   const isWordCount = shape.own === undefined && shape.recorded === undefined
   const unused = isWordCount

@@ -30,7 +30,7 @@ function Stage({ opened }: { opened: LoadedRun<OverlayNodeState, OverlayConfig> 
   const [frame, moment] = useOutcomeMoment(opened)
   const stage = useStage(FIGURE_TOGGLES_BY_DHT[overlay])
   const input = useSceneInput(opened, stage, frame)
-  const scene = useScene(buildOverlayScene, input)
+  const scene = useScene(stage, buildOverlayScene, input)
   const { picture } = scene
   const { ids, focusedNode } = picture
   return (

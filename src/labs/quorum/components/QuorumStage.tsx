@@ -33,7 +33,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
   const [frame, moment] = useOutcomeMoment(opened)
   const stage = useStage(QUORUM_TOGGLES)
   const input = useSceneInput(opened, stage, frame)
-  const scene = useScene(buildQuorumScene, input)
+  const scene = useScene(stage, buildQuorumScene, input)
   const { shapes, shown, comparison, aside } = scene
   const { config, toggles } = input
   const ids = frame.addresses

@@ -23,7 +23,7 @@ export function RaftStage() {
 function Stage({ opened }: { opened: LoadedRun<RaftNodeState, RaftConfig> }) {
   const stage = useStage(RAFT_TOGGLES)
   const input = useSceneInput(opened, stage)
-  const scene = useScene(buildRaftScene, input)
+  const scene = useScene(stage, buildRaftScene, input)
   const { frame, config } = input
   return (
     <StageFigure

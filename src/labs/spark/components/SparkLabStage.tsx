@@ -43,7 +43,7 @@ function Stage({ run }: { run: SparkRun }) {
   // Hidden columns that the user has brought into view stay in view until the user moves to another step.
   const [opened, setOpened] = useState<{ frame: unknown; rdd: number }>()
   const focusRdd = opened?.frame === frame ? opened.rdd : undefined
-  const scene = useScene(buildSparkScene, input, focusRdd)
+  const scene = useScene(stage, buildSparkScene, input, focusRdd)
   const { model, layout, messages } = scene
   useMainMoveSelector(messages ? selectMessageRounds : selectStatesWithoutMessages)
   const isEmpty = scene.outline.rdds.length === 0

@@ -33,7 +33,7 @@ export function StackStage() {
 function Stage({ opened }: { opened: LoadedRun<unknown, CombinedSystemsConfig> }) {
   const stage = useStage(STACK_VIEW_TOGGLES)
   const input = useSceneInput(opened, stage)
-  const scene = useScene(buildStackScene, input)
+  const scene = useScene(stage, buildStackScene, input)
   const model = scene.picture
   const { config, frame, machines } = model
   return (

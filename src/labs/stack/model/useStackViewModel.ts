@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
+import { useAnimationTarget } from '../../../store/player/atCursor.ts'
 import { useSteppingMode } from '../../../store/player/player.ts'
 import { describeRunForScene } from '../../../store/player/sceneOfRun.ts'
-import { useAnimationTarget } from '../../../store/player/shownRun.tsx'
 import { useChosenNode } from '../../../store/view.ts'
 import { useCombinedSystemsRun } from '../typedRun.ts'
 import { buildStackViewModelForKeyStep, type CombinedSystemsViewModel } from './stackViewModel.ts'

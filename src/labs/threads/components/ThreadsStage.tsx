@@ -39,7 +39,7 @@ function Stage({ opened }: { opened: LoadedRun<ThreadsNodeState, unknown> }) {
   )
   const stage = useStage(switches)
   const input = useSceneInput(opened, stage)
-  const scene = useScene(buildThreadsScene, input)
+  const scene = useScene(stage, buildThreadsScene, input)
   const showsInterleavings = stage.toggles.orders
   const panel = stage.size && !stage.toggles.table ? scene.panel : undefined
   const { survey } = scene.picture

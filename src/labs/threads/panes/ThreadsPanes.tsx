@@ -1,10 +1,7 @@
 import { rollup } from 'd3-array'
 import { namesOfItems } from '../../../engine/text/collections.ts'
-import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
-import { inapplicableThreadInvariantNames } from '../../../protocols/threads/properties.ts'
 import { useSetViewToggle, useView } from '../../../store/view.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
-import { InvariantsPane } from '../../../ui/invariants/InvariantsPane.tsx'
 import { CodePane } from '../../../ui/panes/CodePane.tsx'
 import { InterleavingList } from '../interleavings/InterleavingList.tsx'
 import { useThreadsViewModel } from '../model/useThreadsViewModel.ts'
@@ -19,22 +16,6 @@ export function ThreadsCodePane() {
     ({ state }) => String(state.line),
   )
   return <CodePane nodesAtLine={threadsByLine} />
-}
-
-export function ThreadsInvariantsPane() {
-  const survey = useThreadsViewModel()?.survey
-  if (survey === undefined) return null
-  const violationLabels: PhraseTable = {
-    NoDeadlock: `Deadlock: ${survey.deadlockCycle.length > 1 ? 'circular wait' : 'no thread can run'}`,
-
-    NoRace: `Data race on ${survey.race?.on}`,
-  }
-  return (
-    <InvariantsPane
-      hidden={inapplicableThreadInvariantNames(survey.memory.setup.program)}
-      formatViolation={(property) => violationLabels[property]}
-    />
-  )
 }
 
 export function InterleavingsPane() {

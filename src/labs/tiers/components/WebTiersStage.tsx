@@ -32,7 +32,7 @@ function Stage({ run }: { run: WebTiersRun }) {
   const [frame, moment] = useOutcomeMoment(run)
   const stage = useStage(WEB_TIERS_TOGGLES)
   const input = useSceneInput(run, stage, frame)
-  const scene = useScene(buildWebTiersScene, input)
+  const scene = useScene(stage, buildWebTiersScene, input)
   const slot = useDisplayedRunId()
   const loadTests = JSON.stringify(createLoadTestConfigs(run.scenario, frame))
   useEffect(() => {

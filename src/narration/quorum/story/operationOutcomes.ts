@@ -40,7 +40,9 @@ import {
 } from './obstacles.ts'
 
 const createFinding = (kind: string, outcome: string, cause: Sentence): QuorumFinding => ({ kind, outcome, cause })
-const resultOf = ({ operation }: OperationRecord) => operation.result as Partial<QuorumPutResult & QuorumGetResult>
+/** An operation that never returned has no fields. */
+const resultOf = ({ operation }: OperationRecord) =>
+  (operation.result ?? {}) as Partial<QuorumPutResult & QuorumGetResult>
 const formatWrittenValue = ({ operation }: OperationRecord): string =>
   formatShortReplicaValue(operation.description as QuorumPutRequest)
 

@@ -1,19 +1,19 @@
 import { DropdownMenu } from 'radix-ui'
 import { type BranchLineLayout, layOutBranchTree } from '../../../scene/timeline/branchTreeLayout.ts'
 import type { BranchId } from '../../../store/session/branchTree.ts'
-import type { LoadedRun } from '../../../store/session/openRun.ts'
+import type { RunWithoutCursor } from '../../../store/session/openRun.ts'
 import menu from '../../menus/ContextMenu.module.css'
 import { describeBranchOrigin } from '../timelineText.ts'
 import styles from './BranchMenuItems.module.css'
 
 /** Describes the action that created a branch. */
-export function describeBranch({ tree, protocol, recording }: LoadedRun, id: BranchId): string {
+export function describeBranch({ tree, protocol, recording }: RunWithoutCursor, id: BranchId): string {
   const branch = tree.branch(id)
   return describeBranchOrigin(branch, protocol, branch.origin && (tree.recording(branch.origin.parent) ?? recording))
 }
 
 interface BranchMenuItemsProps {
-  opened: LoadedRun
+  opened: RunWithoutCursor
   chosen: BranchId | undefined
   onChoose(id: BranchId): void
 }

@@ -1,6 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { memo } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
+import { showSummary, useIsSummaryOffered } from '../../../store/summary.ts'
 import { IconButton } from '../../controls/IconButton.tsx'
 import { registerNextButtonSlot } from './nextButtonSlot.ts'
 import styles from './PlaybackControls.module.css'
@@ -15,6 +16,7 @@ export const PlaybackControls = memo(function PlaybackControls({
   atLastStop: boolean
 }) {
   const playing = usePlayer((player) => player.playing)
+  const offersSummary = useIsSummaryOffered()
   const { back, forward, toggle } = usePlayer.getState()
   return (
     <div className={styles.transport} role="group" aria-label="Playback">
@@ -38,14 +40,14 @@ export const PlaybackControls = memo(function PlaybackControls({
       <button
         type="button"
         className={`${styles.button} ${styles.next}`}
-        aria-label="Next step"
-        title="Next step (→)"
+        aria-label={offersSummary ? 'Show the summary' : 'Next step'}
+        title={offersSummary ? 'Show the summary (→)' : 'Next step (→)'}
         data-next-step
-        disabled={atLastStop}
-        onClick={forward}
+        disabled={atLastStop && !offersSummary}
+        onClick={offersSummary ? showSummary : forward}
       >
-        Next
-        <ChevronRight size={18} strokeWidth={2.2} />
+        {offersSummary ? 'Summary' : 'Next'}
+        {offersSummary || <ChevronRight size={18} strokeWidth={2.2} />}
       </button>
       <div ref={registerNextButtonSlot} className={styles.slot} />
     </div>

@@ -1,11 +1,12 @@
 import { Check, ChevronDown } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
+import { memo } from 'react'
 import { PLAYBACK_SPEEDS, usePlayer } from '../../../store/player/player.ts'
 import menu from '../../menus/ContextMenu.module.css'
 import { MenuContent } from '../../menus/ContextMenu.tsx'
 import picker from './pickers.module.css'
 
-export function PlaybackSpeedMenu() {
+export const PlaybackSpeedMenu = memo(function PlaybackSpeedMenu() {
   const speed = usePlayer((player) => player.speed)
   const setSpeed = usePlayer((player) => player.setSpeed)
   return (
@@ -38,4 +39,4 @@ export function PlaybackSpeedMenu() {
       </MenuContent>
     </DropdownMenu.Root>
   )
-}
+})

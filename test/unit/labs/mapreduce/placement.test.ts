@@ -93,7 +93,11 @@ test('each pair starts at its own occurrence of its word', async () => {
   const { columns } = (await scenesOf(wordCount))[2]
   const { layout, viewModel } = columns
   const body = bodyOfJobBox(findJobFigureBox(layout, 'map', 1), layout)
-  const pairs = findOriginsOfPairs(layOutTokensInBody(tokensOfEmittedPairs(viewModel.maps[1]), body), 1, columns)
+  const pairs = findOriginsOfPairs(
+    layOutTokensInBody(tokensOfEmittedPairs(viewModel.maps[1]), body),
+    { split: viewModel.splits[1], shape: viewModel.shape },
+    columns.layout,
+  )
   expect(pairs.map(({ origin }) => origin.text)).toEqual(['to', 'be', 'or', 'not', 'to', 'be'])
   expect(new Set(pairs.map(({ origin }) => origin)).size).toBe(6)
 })

@@ -1,11 +1,13 @@
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { TONES } from '../../../../scene/graphics/tones.ts'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
+import { memoizeMark } from '../../../../ui/marks/memoizeMark.ts'
 import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
 import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import { jobBoxPadding } from '../../layout/text/boxText.ts'
 import { layOutSplitText } from '../../layout/text/splitText.ts'
-import { formatSplitLocation, type InputSplitViewModel } from '../../model/inputSplits.ts'
+import { formatSplitLocation } from '../../model/inputSplits.ts'
+import type { SplitData } from './boxData.ts'
 import styles from './boxes.module.css'
 import { JOB_TITLE_TEXT, JobBox, type JobBoxNote, type JobBoxProps, QUIET_JOB_TEXT } from './boxParts.tsx'
 
@@ -28,17 +30,18 @@ export function chooseSplitTitles({ layout, viewModel: { splits, shape } }: JobF
 }
 
 /** Draws an input split with its text. If the split ends inside a line, a bar marks its end. */
-export function InputSplitBox({ split, title, ...props }: JobBoxProps & { split: InputSplitViewModel; title: string }) {
-  const { box, drawing } = props
-  const { layout, viewModel } = drawing
+export const InputSplitBox = memoizeMark(function InputSplitBox({
+  data,
+  title,
+  ...props
+}: JobBoxProps & { data: SplitData; title: string }) {
+  const { box, layout } = props
+  const { split, shape, isTaskActive, isBorrowing, splitWorker } = data
   const { index, hosts, lostHosts } = split
   const { isOpen } = layout.columns.split
   const isStored = hosts.length > 0
-  const { words, skipped, borrowed, labels } = layOutSplitText(split, viewModel.shape.map, box, layout)
+  const { words, skipped, borrowed, labels } = layOutSplitText(split, shape.map, box, layout)
   const [end] = borrowed
-  const isTaskActive = drawing.active.has(`map ${index}`)
-  const isBorrowing = isTaskActive && viewModel.maps[index]?.pairs === undefined
-  const { splitWorker } = drawing.hosts[index] ?? {}
   const others = hosts.filter((host) => host !== splitWorker)
   const isWorkerNamed =
     isStored && splitWorker !== undefined && layout.workerLabels.map.top + layout.workerLabels.map.left > 0
@@ -74,4 +77,4 @@ export function InputSplitBox({ split, title, ...props }: JobBoxProps & { split:
       ))}
     </JobBox>
   )
-}
+})

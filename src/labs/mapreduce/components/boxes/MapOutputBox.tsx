@@ -1,4 +1,5 @@
 import { sumOfField } from '../../../../protocols/collections.ts'
+import { memoizeMark } from '../../../../ui/marks/memoizeMark.ts'
 import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
 import { bodyOfJobBox, layOutTokensInBody } from '../../layout/text/boxText.ts'
 import { createTokenForPair } from '../../layout/text/flowTokens.ts'
@@ -9,28 +10,24 @@ import { MapTaskActivity } from './MapTaskActivity.tsx'
 import { headingOfMapTask, headingOfPairCount, type MapTaskBoxProps } from './MapTaskBox.tsx'
 
 /** Draws the output that a map task writes to its worker's disk, with one row of pairs for each reducer. */
-export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
-  const { box, drawing } = props
-  const { layout, partitionRows, shuffle } = drawing
+export const MapOutputBox = memoizeMark(function MapOutputBox({ data, ...props }: MapTaskBoxProps) {
+  const { box, layout } = props
+  const { map, partitionRows, sentTo } = data
   const { partitions, index } = map
 
   const isLost = map.down && map.status === 'done'
   const isInShuffle = layout.focus === 'shuffle'
   // A function call keeps the same elements when the box opens, so that its outline can move.
   if (!layout.columns.partition.isOpen || !(partitions || isLost || isInShuffle))
-    return FoldedMapOutputBox({ map, ...props })
+    return renderFoldedOutput({ data, ...props })
   const lostPairs = map.lostPairs.map((pair) => createTokenForPair(pair, 'plain'))
-  const isSent = (reducer: number) =>
-    shuffle.some(
-      (line) => line.map === index && line.reducer === reducer && (line.status === 'moving' || line.status === 'here'),
-    )
   const filledLook = isInShuffle
     ? lookOfTask(map)
     : layout.focus === 'output' && !layout.showsAllPhases
       ? 'folded'
       : 'open'
   const heading = isInShuffle
-    ? headingOfMapTask(map, drawing)
+    ? headingOfMapTask(data, layout)
     : partitions
       ? headingOfPairCount(sumOfField(partitions, 'records'), 'on the local disk')
       : { names: ['The output is lost', 'Lost'] }
@@ -43,12 +40,12 @@ export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
       data-node={partitions && map.worker}
     >
       {partitions &&
-        partitionRows[index]?.map(({ reducer, tokens }) => (
+        partitionRows?.map(({ reducer, tokens }) => (
           <g
             key={reducer}
             data-partition={`${index} ${reducer}`}
             data-variant={colorVariantOfReducer(reducer)}
-            data-sent={isSent(reducer)}
+            data-sent={sentTo.includes(reducer)}
           >
             <ClickableWords words={tokens} />
           </g>
@@ -58,14 +55,14 @@ export function MapOutputBox({ map, ...props }: MapTaskBoxProps) {
           <ClickableWords words={layOutTokensInBody([lostPairs], bodyOfJobBox(box, layout))} />
         </g>
       )}
-      {!partitions && !isLost && <MapTaskActivity map={map} box={box} drawing={drawing} />}
+      {!partitions && !isLost && <MapTaskActivity map={map} activity={data.activity} box={box} layout={layout} />}
     </JobBox>
   )
-}
+})
 
 /** Draws a map task's output as one dot for each pair, or a placeholder while there is no output. */
-export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: MapTaskBoxProps) {
-  const { layout, viewModel } = props.drawing
+function renderFoldedOutput({ data: { map, shape, mostPairs }, ...props }: MapTaskBoxProps) {
+  const { partitions, worker } = map
   const box = partitions ? props.box : placeholderInCell(props.box)
   return (
     <JobBox
@@ -75,15 +72,17 @@ export function FoldedMapOutputBox({ map: { partitions, worker }, ...props }: Ma
       look={partitions ? 'folded' : 'future'}
       data-node={partitions && worker}
     >
-      {!partitions && <PlaceholderLabel box={box} text={viewModel.shape.combiner ? 'combine' : 'partition'} />}
+      {!partitions && <PlaceholderLabel box={box} text={shape.combiner ? 'combine' : 'partition'} />}
       {partitions && (
         <PairDots
           keys={partitions.flatMap(({ pairs }) => pairs.map(([key]) => key))}
-          area={bodyOfJobBox(box, layout)}
+          area={bodyOfJobBox(box, props.layout)}
           count={sumOfField(partitions, 'records')}
-          drawing={props.drawing}
+          most={mostPairs}
         />
       )}
     </JobBox>
   )
 }
+
+export const FoldedMapOutputBox = memoizeMark(renderFoldedOutput)

@@ -1,14 +1,16 @@
+import { use } from 'react'
 import { formatCountWithSeparators, formatWithSeparators } from '../../../../engine/text/plural.ts'
 import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
-import { ClickableWords, PairDots } from '../../follow-word/ClickableWords.tsx'
-import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
-import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
+import { memoizeMark } from '../../../../ui/marks/memoizeMark.ts'
+import { ClickableWords, MarkedKeyContext, PairDots } from '../../follow-word/ClickableWords.tsx'
+import { JOB_TEXT_SIZE, type JobLayout } from '../../layout/jobLayout.ts'
 import { curveFromWordToPair, findOriginsOfPairs } from '../../layout/pairOrigins.ts'
 import { bodyOfJobBox, layOutTokensInBody, tokensOfEmittedPairs } from '../../layout/text/boxText.ts'
 import type { MapTaskViewModel } from '../../model/mapTasks.ts'
 import { GripDots } from '../../placing/GripDots.tsx'
 import { idOfMapTask } from '../../placing/movableTasks.ts'
+import type { MapTaskData } from './boxData.ts'
 import {
   JobBox,
   type JobBoxHeading,
@@ -20,12 +22,13 @@ import {
 } from './boxParts.tsx'
 import { MapTaskActivity } from './MapTaskActivity.tsx'
 
-export type MapTaskBoxProps = JobBoxProps & { map: MapTaskViewModel }
+export type MapTaskBoxProps = JobBoxProps & { data: MapTaskData }
 
 /** Draws a map task with the pairs that it emits. */
-export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
-  const { box, drawing } = props
-  const { layout } = drawing
+export const MapTaskBox = memoizeMark(function MapTaskBox({ data, ...props }: MapTaskBoxProps) {
+  const { box, layout } = props
+  const { map } = data
+  const markedKey = use(MarkedKeyContext)
   const { index, status, worker, pairs, emission } = map
   const { isOpen } = layout.columns.map
   const look = lookOfTask(map)
@@ -35,7 +38,7 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
     !layout.isMapOnly &&
     !layout.showsAllPhases &&
     (layout.focus === 'shuffle' || layout.focus === 'output')
-  const grip = drawing.movableTasks.includes(index) ? idOfMapTask(index) : undefined
+  const grip = data.isMovable ? idOfMapTask(index) : undefined
   if (status === 'planned') {
     const small = placeholderInCell(box, grip ? 128 : undefined)
     return (
@@ -59,15 +62,13 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
   const body = bodyOfJobBox({ ...box, height: box.height - labelHeight }, layout)
   const pairTokens = isOpen ? layOutTokensInBody(tokensOfEmittedPairs(map), body) : []
   // Once the output is on the disk, words that still travel would seem to arrive after their own counts.
-  const emitted = map.partitions === undefined ? findOriginsOfPairs(pairTokens, index, drawing) : undefined
-  const example = props.active
-    ? emitted?.findLast(({ keys, word }) => word && keys[0] === drawing.markedKey)
-    : undefined
+  const emitted = map.partitions === undefined ? findOriginsOfPairs(pairTokens, data, layout) : undefined
+  const example = props.active ? emitted?.findLast(({ keys, word }) => word && keys[0] === markedKey) : undefined
   const summary = isSummary && (!label || body.height >= 0) ? headingOfPairCount(pairs) : undefined
   return (
     <JobBox
       {...props}
-      heading={isSummary ? summary : headingOfMapTask(map, drawing)}
+      heading={isSummary ? summary : headingOfMapTask(data, layout)}
       look={isSummary && look === 'open' ? 'folded' : look}
       data-task={`m${index}`}
       data-standing={status}
@@ -101,23 +102,23 @@ export function MapTaskBox({ map, ...props }: MapTaskBoxProps) {
           keys={emission?.lines.flat().map(([key]) => key) ?? []}
           count={pairs}
           area={body}
-          drawing={props.drawing}
+          most={data.mostPairs}
         />
       )}
       {isOpen && !isSummary && !pairs && !emission?.lines.flat().length && (
-        <MapTaskActivity map={map} box={box} drawing={props.drawing} />
+        <MapTaskActivity map={map} activity={data.activity} box={box} layout={layout} />
       )}
     </JobBox>
   )
-}
+})
 
 function describeRepeatedTask({ again, attemptNumber }: MapTaskViewModel): string {
   // A lost attempt may never have started, so the task is not said to have run twice.
   return again ? `attempt ${attemptNumber}` : 'backup'
 }
 
-export function headingOfMapTask(map: MapTaskViewModel, { hosts, layout }: JobFigureAtStep): JobBoxHeading {
-  const { read, placement } = hosts[map.index] ?? {}
+export function headingOfMapTask({ map, hosts }: MapTaskData, layout: JobLayout): JobBoxHeading {
+  const { read, placement } = hosts ?? {}
   const { top, left } = layout.workerLabels.map
   const notes = notesAboutWorkers(map, map.backup, top + left > 0)
   if (read && layout.focus !== 'shuffle' && notes.every(({ tone }) => tone === 'faint'))

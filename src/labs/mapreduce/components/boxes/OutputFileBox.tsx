@@ -1,7 +1,9 @@
+import { use } from 'react'
 import { formatCountWithSeparators } from '../../../../engine/text/plural.ts'
 import { TONES } from '../../../../scene/graphics/tones.ts'
+import { memoizeMark } from '../../../../ui/marks/memoizeMark.ts'
 
-import { ClickableWords } from '../../follow-word/ClickableWords.tsx'
+import { ClickableWords, MarkedKeyContext } from '../../follow-word/ClickableWords.tsx'
 import { layOutOutputRows } from '../../layout/keyRows.ts'
 import type { OutputFileViewModel } from '../../model/outputFiles.ts'
 import styles from './boxes.module.css'
@@ -10,8 +12,13 @@ import { JobBox, type JobBoxProps, PlaceholderLabel, placeholderInCell, WrappedB
 const STATUS_LABELS = { none: '', writing: 'Writing', gone: 'No live replica' } as const
 
 /** Draws an output file in HDFS. Its keys and values appear once the file is complete. */
-export function OutputFileBox({ output, box: cell, ...props }: JobBoxProps & { output: OutputFileViewModel }) {
-  const { layout, markedKey } = props.drawing
+export const OutputFileBox = memoizeMark(function OutputFileBox({
+  output,
+  box: cell,
+  ...props
+}: JobBoxProps & { output: OutputFileViewModel }) {
+  const { layout } = props
+  const markedKey = use(MarkedKeyContext)
   const { status, index, pairs } = output
   const isStored = status === 'stored'
   const showsPairs = isStored && layout.columns.output.isOpen
@@ -49,4 +56,4 @@ export function OutputFileBox({ output, box: cell, ...props }: JobBoxProps & { o
       )}
     </JobBox>
   )
-}
+})

@@ -1,16 +1,19 @@
 import { sum } from 'd3-array'
+import { use } from 'react'
 import { maxOverItems } from '../../../../engine/text/collections.ts'
 import { formatCount } from '../../../../engine/text/plural.ts'
 import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import { type PixelRect, rectCenter } from '../../../../scene/graphics/geometry.ts'
 import { TONES } from '../../../../scene/graphics/tones.ts'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
-import { ClickableWords, MarkedKeyDiamond } from '../../follow-word/ClickableWords.tsx'
+import { memoizeMark } from '../../../../ui/marks/memoizeMark.ts'
+import { ClickableWords, MarkedKeyContext, MarkedKeyDiamond } from '../../follow-word/ClickableWords.tsx'
 import { findJobFigureBox, JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { layOutReduceResult, layOutReducerRows } from '../../layout/keyRows.ts'
 import { bodyOfJobBox } from '../../layout/text/boxText.ts'
-import { type ReduceTaskViewModel, reducerRowContainsKey } from '../../model/reduceTasks.ts'
+import { reducerRowContainsKey } from '../../model/reduceTasks.ts'
 import { colorVariantOfReducer } from '../shapes.tsx'
+import type { ReduceTaskData } from './boxData.ts'
 import styles from './boxes.module.css'
 import {
   JOB_LEADER_LINE,
@@ -24,20 +27,21 @@ import {
   WrappedBoxText,
 } from './boxParts.tsx'
 
-type ReduceTaskBoxProps = JobBoxProps & { reduce: ReduceTaskViewModel }
+type ReduceTaskBoxProps = JobBoxProps & { data: ReduceTaskData }
 
 /** Draws a reduce task with its key range, and each key with its values and its result. */
-export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProps & { showsLoad: boolean }) {
-  const { box, drawing } = props
-  const { layout } = drawing
+export const ReduceTaskBox = memoizeMark(function ReduceTaskBox({
+  data,
+  showsLoad,
+  ...props
+}: ReduceTaskBoxProps & { showsLoad: boolean }) {
+  const { box, layout } = props
+  const { reduce, reason } = data
   const { focus, workerLabels } = layout
   const { index, status, worker, shortKeys } = reduce
   // A finished reducer's output is in HDFS, so it survives a crash of the worker.
   const task = status === 'done' ? { ...reduce, down: false, backup: undefined } : reduce
   const workerNotes = notesAboutWorkers(task, task.backup?.worker, workerLabels.reduce.top > 0)
-  const frame = drawing.workers.find(({ holds, indices }) => holds === 'reduce' && indices[0] === index)
-  // A frame without a line for its label leaves the reason to the title.
-  const reason = frame?.isJustChosen && frame.label.top === 0 ? frame.note.at(-1) : undefined
   if (reason && !task.down && !task.again)
     workerNotes[0] = { text: `${worker}: ${reason}`, shortText: `${worker}`, tone: 'changed' }
   const load = sum(reduce.rows, ({ values }) => values.length)
@@ -49,7 +53,7 @@ export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProp
   const resultBox = findJobFigureBox(layout, 'result', index)
   return (
     <g data-variant={colorVariantOfReducer(index)}>
-      {resultBox && <ReduceFunctionBox {...props} reduce={reduce} box={resultBox} active={false} />}
+      {resultBox && <ReduceFunctionBox {...props} data={data} box={resultBox} active={false} />}
       <JobBox
         {...props}
         heading={{
@@ -64,7 +68,7 @@ export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProp
         data-node={worker}
       >
         {isOpen ? (
-          <ReducerKeyRows {...props} reduce={reduce} resultBox={resultBox} />
+          <ReducerKeyRows {...props} data={data} resultBox={resultBox} />
         ) : (
           <WrappedBoxText
             text={[fitsKeys ? reduce.keys : shortKeys, state].join('\n').trim()}
@@ -75,12 +79,12 @@ export function ReduceTaskBox({ reduce, showsLoad, ...props }: ReduceTaskBoxProp
       </JobBox>
     </g>
   )
-}
+})
 
 /** Draws the reduce function. Its box is small until it holds the results. */
-function ReduceFunctionBox({ reduce: { rows, status }, box: cell, ...props }: ReduceTaskBoxProps) {
-  const { layout, viewModel } = props.drawing
-  const { own, recorded } = viewModel.shape
+function ReduceFunctionBox({ data: { reduce, shape }, box: cell, ...props }: ReduceTaskBoxProps) {
+  const { layout } = props
+  const [{ rows, status }, { own, recorded }] = [reduce, shape]
   const name = own === undefined && recorded === undefined ? 'sum' : 'reduce'
   const hasResults = rows.some(({ sum }) => sum !== undefined) && layout.focus !== 'map' && layout.focus !== 'input'
   const box = hasResults ? cell : placeholderInCell(cell, 80)
@@ -92,18 +96,10 @@ function ReduceFunctionBox({ reduce: { rows, status }, box: cell, ...props }: Re
   )
 }
 
-function ReducerKeyRows({
-  reduce,
-  box,
-  resultBox,
-  drawing,
-}: ReduceTaskBoxProps & { resultBox: PixelRect | undefined }) {
-  const { layout, viewModel, shuffle, markedKey } = drawing
-  const expected = shuffle
-    .filter(({ reducer, status }) => reducer === reduce.index && status !== 'here' && status !== 'none')
-    .flatMap(({ map }) => viewModel.maps[map]?.partitions?.[reduce.index]?.pairs ?? [])
-  const { wrongPairs = [] } = viewModel.outputs[reduce.index] ?? {}
-  const { rows, note } = layOutReducerRows(reduce.rows, box, layout, markedKey, expected)
+function ReducerKeyRows({ data, box, resultBox, layout }: ReduceTaskBoxProps & { resultBox: PixelRect | undefined }) {
+  const { reduce, expectedPairs, wrongPairs } = data
+  const markedKey = use(MarkedKeyContext)
+  const { rows, note } = layOutReducerRows(reduce.rows, box, layout, markedKey, expectedPairs)
   return (
     <>
       {rows.map((placed, i) => {

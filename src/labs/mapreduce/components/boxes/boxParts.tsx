@@ -6,7 +6,6 @@ import { paintLine, TONES, type Tone } from '../../../../scene/graphics/tones.ts
 import { FigureCard } from '../../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../../ui/marks/LabeledBox.tsx'
-import type { JobFigureAtStep } from '../../layout/jobFrameLayout.ts'
 import type { JobLayout } from '../../layout/jobLayout.ts'
 import { JOB_TEXT_SIZE } from '../../layout/jobLayout.ts'
 import { bodyOfJobBox, jobBoxPadding } from '../../layout/text/boxText.ts'
@@ -17,7 +16,7 @@ import styles from './boxes.module.css'
 /** The props that the boxes in all columns share. */
 export interface JobBoxProps {
   box: PixelRect
-  drawing: JobFigureAtStep
+  layout: JobLayout
   /** Whether the current event involves this box. */
   active: boolean
 }
@@ -74,8 +73,7 @@ const listVersionsOfNotes = (notes: readonly JobBoxNote[]): string[] =>
 
 /** Draws a split, a task or a file as a card. Its content is placed by the job's layout, which aligns all cards. */
 export function JobBox(props: JobBoxFrameProps) {
-  const { box, drawing, active, look, isFile, reducer, heading, children, ...attributes } = props
-  const { layout } = drawing
+  const { box, layout, active, look, isFile, reducer, heading, children, ...attributes } = props
   const { names = [], notes = [], isQuiet } = heading ?? {}
   const outline = reducer === undefined ? paintLine('faint', 1) : paintLine(toneOfReducer(reducer), 2)
   const paint = { ...outline, fill: TONES.strong.tint, strokeDasharray: 'none', ...FRAMES[look] }

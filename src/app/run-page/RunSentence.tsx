@@ -1,0 +1,80 @@
+import { type ReactNode, useState } from 'react'
+import type { Recording } from '../../engine/record/recording.ts'
+import { useHeadlineIfSelectionChanged } from '../../features/logical-time/settings.ts'
+import { useAtCursor } from '../../store/player/atCursor.ts'
+import { currentConclusion, currentKeyStepHeadline } from '../../store/player/keySteps.ts'
+import { useNarratedRun } from '../../store/player/narratedRun.ts'
+import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
+import { hasRunEnded, isAtEndOfRun } from '../../store/player/runEnd.ts'
+import { useCauseExperiments } from '../../store/session/analyzeMainRun.ts'
+import { conclusionOf } from '../../store/session/conclusionOf.ts'
+import { useView } from '../../store/view.ts'
+import { StepNarration } from '../../ui/narration/StepNarration.tsx'
+import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
+import { OutcomeTableButton } from '../outcome/OutcomeTableButton.tsx'
+import styles from './LabRunPage.module.css'
+import { RunFailureNotice } from './RunFailureNotice.tsx'
+import { isLessonRun, type RunPage } from './useRunPage.ts'
+
+interface RunSentenceProps extends Pick<RunPage, 'hasActivity'> {
+  readonly topicLine: ReactNode
+  /** The notes below the sentence. */
+  readonly children: ReactNode
+}
+
+/** The box of the sentence. If the user sees a conclusion before its cause, the box reserves space for that cause. */
+export function RunSentence({ hasActivity, topicLine, children }: RunSentenceProps) {
+  const narrated = useNarratedRun()
+  const isTesting = useCauseExperiments()
+  const hasConclusion = !hasActivity && narrated !== undefined && currentConclusion(narrated) !== undefined
+  const isWaiting = hasConclusion && isTesting
+  const [reservedFor, setReservedFor] = useState<Recording>()
+  const { says, opening } = (isWaiting && conclusionOf(narrated)) || {}
+  if (isWaiting && opening !== says && reservedFor !== narrated.recording) setReservedFor(narrated.recording)
+  return (
+    <div
+      className={styles.narration}
+      data-conclusion={hasConclusion || undefined}
+      data-reserved={(hasConclusion && reservedFor === narrated.recording) || undefined}
+      aria-busy={isWaiting || undefined}
+    >
+      <div className={styles.topic}>{topicLine}</div>
+      <div className={styles.sentence}>
+        <StepNarration headline={useHeadlineIfSelectionChanged()} isTesting={isTesting} />
+      </div>
+      {children}
+    </div>
+  )
+}
+
+/** Opens the table of the outcome, on a page that shows no summary. */
+export function OutcomeButtonBelowSentence({ hasActivity, isOwnSystem }: RunPage) {
+  const isExporting = useImageCaptureStatus((status) => status.isCapturing)
+  const concluded = useAtCursor((opened, { targetStep }) =>
+    hasRunEnded(opened, targetStep) && currentConclusion(opened) ? opened : undefined,
+  )
+  return concluded && !hasActivity && !isOwnSystem && !isExporting && <OutcomeTableButton opened={concluded} />
+}
+
+export function NoticeBelowSentence({
+  views,
+  run,
+  hasActivity,
+  isNoticeInSummary,
+  namesRemedy,
+}: RunPage & { namesRemedy?: boolean }) {
+  const narrated = useNarratedRun()
+  // A drag changes that sentence in every frame, which must not render the notice.
+  const isNarrationOverridden = useView((view) => view.narrationOverride !== undefined)
+  const isKeyStepMode = useIsSteppingByKeySteps()
+  if (narrated === undefined || isNarrationOverridden || hasActivity) return null
+  const isExplainedByLesson =
+    isLessonRun(run) && isKeyStepMode && !isAtEndOfRun(narrated) && currentKeyStepHeadline(narrated) !== undefined
+  return (
+    <RunFailureNotice
+      opened={narrated}
+      {...{ views, namesRemedy }}
+      isSpokenOnly={isNoticeInSummary || isExplainedByLesson}
+    />
+  )
+}

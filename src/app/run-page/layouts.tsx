@@ -1,0 +1,102 @@
+// Each mode of the run page is a layout of the same parts. The embed has its own page, in `embed/MinimalRunPage.tsx`.
+import type { ReactNode } from 'react'
+import { useAtCursor } from '../../store/player/atCursor.ts'
+import { isAtOrNearEnd } from '../../store/player/ownSystemPlayback.ts'
+import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
+import { useIsStudying } from '../../store/presentedStop.ts'
+import { useIsOwnSystem } from '../../store/session/useIsOwnSystem.ts'
+import { useIsPresenting } from '../../store/view.ts'
+import { Timeline } from '../../ui/timeline/Timeline.tsx'
+import { BuildBar } from '../build/BuildBar.tsx'
+import { BuildInstruction } from '../build/BuildInstruction.tsx'
+import { isInLecture, useLecture } from '../lecture/lectureStore.ts'
+import { PanelToggles } from '../sidebar/PanelToggles.tsx'
+import { PresenterBar } from './PresenterBar.tsx'
+import { NoticeBelowSentence, OutcomeButtonBelowSentence } from './RunSentence.tsx'
+import type { RunPage, SideRules } from './useRunPage.ts'
+
+/**
+ * A layout fills the slots of one grid, and is not the grid's parent. So the figure and the sentence stay mounted when
+ * the mode changes.
+ */
+export interface RunPageLayout extends SideRules {
+  /** Whether the user works with the page: its actions, the lab's editor, and the tabs of a pane. */
+  readonly offers: { readonly actions: boolean; readonly editor: boolean; readonly paneHeader: boolean }
+  readonly BelowSentence: (page: RunPage) => ReactNode
+  readonly Footer?: (page: RunPage) => ReactNode
+}
+
+const renderPanelToggles = ({ panes, pane, showsMessages, hasOnePanel }: RunPage): ReactNode => (
+  <PanelToggles {...{ panes, showsMessages, hasOnePanel }} open={pane} />
+)
+
+const renderTimeline = (page: RunPage): ReactNode => (
+  <Timeline lab={page.views} hidesDiagram={page.showsLogicalTime} showsMessages={page.showsMessages}>
+    {renderPanelToggles(page)}
+  </Timeline>
+)
+
+const LESSON_LAYOUT: RunPageLayout = {
+  choosePane: ({ ofUser }) => ofUser,
+  summary: 'atEnd',
+  offers: { actions: true, editor: true, paneHeader: true },
+  BelowSentence: (page) => (
+    <>
+      {page.summary === undefined && <OutcomeButtonBelowSentence {...page} />}
+      <NoticeBelowSentence {...page} />
+    </>
+  ),
+  Footer: (page) => !page.hasIntro && renderTimeline(page),
+}
+
+const useIsSteppingThrough = (): boolean =>
+  useAtCursor((opened, { targetKeyStep }) => !isAtOrNearEnd(opened, targetKeyStep)) === true
+
+const BUILDER_LAYOUT: RunPageLayout = {
+  ...LESSON_LAYOUT,
+  BelowSentence: function BuilderNotes(page) {
+    return (
+      <>
+        <BuildInstruction opened={page.run} isSteppingThrough={useIsSteppingThrough()} />
+        <NoticeBelowSentence {...page} />
+      </>
+    )
+  },
+  Footer: function BuilderFooter(page) {
+    const hasTimeline = useIsSteppingThrough() || page.showsMessages
+    return hasTimeline ? renderTimeline(page) : <BuildBar>{renderPanelToggles(page)}</BuildBar>
+  },
+}
+
+const PRESENTER_LAYOUT: RunPageLayout = {
+  choosePane: ({ ofScreen }) => (ofScreen?.showsInPresenterMode ? ofScreen : undefined),
+  summary: 'onRequest',
+  offers: { actions: false, editor: false, paneHeader: false },
+  BelowSentence: function PresenterNotes(page) {
+    const isKeyStepMode = useIsSteppingByKeySteps()
+    // In a lecture, the next key press opens the next screen, and not the summary.
+    const skipsSummary = useLecture(isInLecture) && page.summary === 'offered'
+    return (
+      <>
+        {(page.summary === undefined || skipsSummary) && <OutcomeButtonBelowSentence {...page} />}
+        {!isKeyStepMode && <NoticeBelowSentence {...page} namesRemedy />}
+      </>
+    )
+  },
+  Footer: () => <PresenterBar />,
+}
+
+/** The chapter explains its own screens, and has its own footer. */
+const SELF_STUDY_LAYOUT: RunPageLayout = {
+  choosePane: ({ ofScreen }) => (ofScreen?.id === 'Code' ? ofScreen : undefined),
+  summary: 'never',
+  offers: { actions: false, editor: true, paneHeader: true },
+  BelowSentence: OutcomeButtonBelowSentence,
+}
+
+export function useRunPageLayout(): RunPageLayout {
+  const [isStudying, isPresenting, isBuilding] = [useIsStudying(), useIsPresenting(), useIsOwnSystem()]
+  if (isStudying) return SELF_STUDY_LAYOUT
+  if (isPresenting) return PRESENTER_LAYOUT
+  return isBuilding ? BUILDER_LAYOUT : LESSON_LAYOUT
+}

@@ -1,0 +1,83 @@
+import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
+import type { LabViews } from '../../labs/lab.ts'
+import { useCurrentPanel } from '../../store/panel.ts'
+import { useAtCursor } from '../../store/player/atCursor.ts'
+import { usePreferences } from '../../store/preferences.ts'
+import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
+import type { RunWithoutCursor } from '../../store/session/openRun.ts'
+import { useIsOwnSystem } from '../../store/session/useIsOwnSystem.ts'
+import { useView } from '../../store/view.ts'
+import { BREAKPOINTS } from '../../ui/breakpoints.ts'
+import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
+import { RUN_PAGE_FEATURES } from '../features.ts'
+import { type PaneChoices, usePaneChoices } from '../sidebar/usePaneChoices.ts'
+import { type SummaryPlace, type SummaryTiming, useSummaryPlace } from '../summary/useSummaryPlace.ts'
+
+/** The rules of a layout for the space beside the figure. */
+export interface SideRules {
+  choosePane(choices: PaneChoices): SidebarPane | undefined
+  readonly summary: SummaryTiming
+}
+
+/** The state of the page's frame. It changes when the user acts, and at very few steps. */
+export interface RunPage {
+  readonly views: LabViews
+  readonly run: RunWithoutCursor
+  /** Whether the page shows only one layer of a run that combines several systems. */
+  readonly isLayer: boolean
+  readonly isOwnSystem: boolean
+  /** Whether a lecture has a text, a question or a task beside the run. Nothing else may then give away the answer. */
+  readonly hasActivity: boolean
+  /** Whether a lab's first screen takes the place of the stage. */
+  readonly hasIntro: boolean
+  readonly showsLogicalTime: boolean
+  readonly panes: readonly SidebarPane[]
+  /** The lab's open pane. */
+  readonly pane: SidebarPane | undefined
+  /** A feature's open panel, such as "Why?". It takes the place of the lab's pane. */
+  readonly panel: SidebarPane | undefined
+  /** Whether the page has space for only one of the side panel and the Messages drawer. */
+  readonly hasOnePanel: boolean
+  readonly showsMessages: boolean
+  readonly summary: SummaryPlace | undefined
+  /** Whether the summary has the notice about a failure, which would shrink the last headline of a lesson. */
+  readonly isNoticeInSummary: boolean
+}
+
+export function useRunPage(given: Pick<RunPage, 'views' | 'run' | 'isLayer'>, rules: SideRules): RunPage {
+  const { views, run, isLayer } = given
+  const isOwnSystem = useIsOwnSystem()
+  const hasActivity = useCurrentLectureStopStore((stop) => stop.hasActivity)
+  const revealsFuture = useView((view) => view.revealsFuture)
+  const showsLogicalTime = useLogicalTimeSettings() !== undefined
+  const choices = usePaneChoices(views, run.scenario)
+  const panel = useCurrentPanel(({ id }) => RUN_PAGE_FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
+  // The user's panes would reveal the answer to a Predict question.
+  const pane =
+    panel || hasActivity ? undefined : rules.choosePane(revealsFuture ? choices : { ...choices, ofUser: undefined })
+  const isAtIntro = useAtCursor((opened) => opened.cursor === 0 && views.intro?.isFor(opened) === true) === true
+  const hasOnePanel = useMediaQuery(`${BREAKPOINTS.phone} and ${BREAKPOINTS['not-short']}`)
+  const hasSidebar = (panel ?? pane) !== undefined
+  const wantsMessages = usePreferences(({ showsMessages }) => showsMessages)
+  const place = useSummaryPlace(views, isLayer || isOwnSystem || hasActivity ? 'never' : rules.summary, hasSidebar)
+  const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
+  const hasSpace = place !== undefined && rules.summary === 'atEnd' && !hasSidebar && !(isNarrow && place === 'sidebar')
+  return {
+    ...given,
+    isOwnSystem,
+    hasActivity,
+    hasIntro: isAtIntro && revealsFuture && !panel && !showsLogicalTime,
+    showsLogicalTime,
+    panes: choices.panes,
+    pane,
+    panel,
+    hasOnePanel,
+    showsMessages: wantsMessages && !(hasOnePanel && (hasSidebar || !revealsFuture)),
+    summary: panel && typeof place === 'string' ? undefined : place,
+    isNoticeInSummary: hasSpace && isLessonRun(run),
+  }
+}
+
+export const isLessonRun = ({ source, branch, scenario }: RunWithoutCursor): boolean =>
+  source.builtIn !== undefined && branch === 0 && scenario.beats !== undefined
