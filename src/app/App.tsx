@@ -30,10 +30,9 @@ import { usePageTitle } from './routing/usePageTitle.ts'
 import { BackToLectureButton } from './search/BackToLectureButton.tsx'
 import { ErrorBoundary } from './shell/ErrorBoundary.tsx'
 import { LoadingIndicator } from './shell/LoadingIndicator.tsx'
-import { useLabViews, useLabWithContents } from './shell/labLoaders.ts'
+import { LazyLabPage, useLabViews, useLabWithContents } from './shell/labLoaders.ts'
 import {
   LazyActivityPanel,
-  LazyLabPage,
   LazyLabPageHost,
   LazyLectureBar,
   LazyLecturePage,

@@ -6,7 +6,6 @@ import { capitalize } from '../engine/text/plural.ts'
 export type InvariantStatus = 'holds' | 'violated' | 'pending'
 
 const MAX_LISTED = 4
-const LIST = new Intl.ListFormat('en-US')
 
 export function invariantStatus(property: Property, verdict: PropertyVerdict, config: unknown): InvariantStatus {
   if (verdict.holds) return 'holds'
@@ -28,7 +27,10 @@ export function formatInvariantStatus(property: Property, verdict: PropertyVerdi
 function formatOffenders(offenders: readonly Address[], noun: string | undefined): string {
   if (offenders.length === 0) return ''
   const hidden = offenders.length - MAX_LISTED
-  const names = LIST.format([...offenders.slice(0, MAX_LISTED).map(String), ...(hidden > 0 ? [`${hidden} more`] : [])])
+  const names = new Intl.ListFormat('en-US').format([
+    ...offenders.slice(0, MAX_LISTED).map(String),
+    ...(hidden > 0 ? [`${hidden} more`] : []),
+  ])
   const plural = offenders.length === 1 ? '' : 's'
   if (noun !== undefined) return ` for ${noun}${plural} ${names}`
   return typeof offenders[0] === 'number' ? ` at node${plural} ${names}` : ` for ${names}`

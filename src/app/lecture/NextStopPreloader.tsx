@@ -4,7 +4,7 @@ import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../page-models/resultCalcula
 import { whenAnimationEnds } from '../../store/player/stepAnimation.ts'
 import { whenIdle } from '../../store/whenIdle.ts'
 import { canLoadInAdvance } from '../offline/connection.ts'
-import { LazyActivityPanel, LazyLabPage, LazyLabPageHost, LazyLectureBar, LazySectionPage } from '../shell/lazyPages.ts'
+import { LazyActivityPanel, LazyLabPageHost, LazyLectureBar, LazySectionPage } from '../shell/lazyPages.ts'
 import { findScreenOutsideCurrentStop } from './lectureScreens.ts'
 import { findLectureStopOfScreen, type LectureProgress, useLecture } from './lectureStore.ts'
 import { loadPageOfStop, recordRunInAdvance } from './loadFigureOfStop.ts'
@@ -51,10 +51,6 @@ async function preloadStop(stop: LectureStop | undefined, signal: AbortSignal): 
         PAGE_RESULTS_CALCULATOR_LOADERS[stop.page]?.(),
       ])
     case 'run':
-      return Promise.all([
-        LazyLabPage.preload(),
-        LazyActivityPanel.preload(),
-        recordRunInAdvance(stop.scenario, signal),
-      ])
+      return Promise.all([LazyActivityPanel.preload(), recordRunInAdvance(stop.scenario, signal)])
   }
 }

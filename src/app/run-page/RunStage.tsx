@@ -1,8 +1,9 @@
-import { type CSSProperties, type ReactNode, type RefObject, useMemo, useState } from 'react'
+import { type CSSProperties, type ReactNode, type RefObject, useEffect, useMemo, useState } from 'react'
 import { useFigureTextScale } from '../../store/presenterZoom.ts'
+import { warmUpAnalysis } from '../../store/session/analyzeMainRun.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
-import { useView } from '../../store/view.ts'
+import { mainView, useView } from '../../store/view.ts'
 import { useWhatIfSlots } from '../../store/whatIfSlots.ts'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
@@ -29,6 +30,8 @@ interface RunStageProps {
 /** The sentence with the lab's actions beside it, and the figure. */
 export function RunStage({ page, layout, topicLine, figure, isFigureAlone, children }: RunStageProps) {
   const { views, isLayer } = page
+  // A user who has selected a node is about to act on it.
+  useEffect(() => mainView.subscribe(({ selected }) => selected !== undefined && warmUpAnalysis()), [])
   const zoom = useFigureTextScale()
   const showsActions = useView(({ toggles }) => layout.offers.actions || toggles.controls === true)
   const [besideSentence, setBesideSentence] = useState<HTMLElement | null>(null)

@@ -2,9 +2,13 @@ import { type ComponentType, useEffect, useState } from 'react'
 import type { Lab, LabPageProps, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { COMPARISON_PAGE_ID } from '../../store/compareSide.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
+import { lazyComponent } from '../../ui/lazyComponent.ts'
 
 /** Loads the run page that all labs share. */
-export const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
+const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
+
+/** It loads with a lab's views, so the page never suspends, which would delay it by up to 300 ms. */
+export const LazyLabPage = lazyComponent(async () => (await loadLabRunPage()).LabRunPage)
 
 /** A part of each lab that is loaded on first use and then cached. */
 interface LazyLabResource<Part> {
@@ -24,7 +28,7 @@ function createLabResource<Part>(fetchPart: (lab: Lab) => Promise<Part>): LazyLa
 }
 
 const viewsResource = createLabResource<LabViews>(async (lab) => {
-  const [loaded, { RUN_PAGE_FEATURES }] = await Promise.all([lab.load(), loadLabRunPage()])
+  const [loaded, { RUN_PAGE_FEATURES }] = await Promise.all([lab.load(), loadLabRunPage(), LazyLabPage.preload()])
   return { ...loaded, panes: [...RUN_PAGE_FEATURES.flatMap(({ pane }) => pane ?? []), ...loaded.panes] }
 })
 const COMPARE_PAGE_ENTRY = {

@@ -68,6 +68,15 @@ export async function analyzeMainRun(): Promise<void> {
   return started.done
 }
 
+/** The analysis of a longer run could still be busy when the user acts. */
+const MAX_STEPS_FOR_WARM_UP = 2000
+
+/** Starts the worker and compiles its code, by an analysis of the unchanged run. Call it when a change is likely. */
+export function warmUpAnalysis(): void {
+  const length = getRunOfMainSession()?.length ?? Number.POSITIVE_INFINITY
+  if (canStartWorkers && current === undefined && length <= MAX_STEPS_FOR_WARM_UP) void analyzeMainRun()
+}
+
 /** Resolves when the conclusion of the main run, if it has one, has its causes. */
 export async function testCausesOfMainRun(): Promise<void> {
   const opened = getRunOfMainSession()

@@ -22,10 +22,16 @@ export function formatSimulatedTime(time_us: Microseconds): string {
 /** Formats a simulated time with four significant digits, for use where space is limited. */
 export function formatShortSimulatedTime(time_us: Microseconds): string {
   const [value, unit] = inReadableUnit(time_us)
-  return `${value >= 1000 ? formatWithSeparators(Math.round(value)) : FOUR_DIGITS.format(value)} ${unit}`
+  return `${value >= 1000 ? formatWithSeparators(Math.round(value)) : formatFourDigits(value)} ${unit}`
 }
 
-const FOUR_DIGITS = new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
+/** A page's first number format is slow to create, so it waits for its first use. */
+let fourDigits: Intl.NumberFormat | undefined
+
+function formatFourDigits(value: number): string {
+  fourDigits ??= new Intl.NumberFormat('en', { maximumSignificantDigits: 4 })
+  return fourDigits.format(value)
+}
 
 export function formatInFlightCount(inFlight: number): string {
   return inFlight === 0 ? 'Nothing in flight' : `${formatCountWithSeparators(inFlight, 'message')} in flight`

@@ -2,6 +2,9 @@ import { common } from '../../e2e/locators/common.ts'
 import { RECORDED_RUN } from '../phoneSession.ts'
 import { slowDownCpu, timeUntilPainted, type Wait, withLaptop } from './wait.ts'
 
+/** The time that a user needs to find an item in a node's menu. */
+const MENU_READING_ms = 1000
+
 /** The sum of two waits: from the click on Crash until the run is recorded, and from the key End until its causes show. */
 const crashToConclusion = (lesson: string, step: number, node: string): Wait => ({
   name: `From a crash to its conclusion in ${lesson}*`,
@@ -10,6 +13,7 @@ const crashToConclusion = (lesson: string, step: number, node: string): Wait => 
     withLaptop(build, async (page) => {
       await page.goto(`${build.site}#/${lesson.split('-')[0]}/${lesson}/${step}/x/key-steps`)
       await page.locator(`${RECORDED_RUN} [data-stage] [data-node="${node}"]`).first().click({ button: 'right' })
+      await page.waitForTimeout(MENU_READING_ms)
       await slowDownCpu(page)
       const crash = () => common.crashItem(page).click()
       const recording_ms = await timeUntilPainted(page, crash, `body:has([data-branch="1"]) ${RECORDED_RUN}`)
