@@ -50,6 +50,24 @@ function strictContentSecurityPolicy(): Plugin {
 }
 
 /**
+ * Asks Chromium to compile each script on another thread while it loads, and not each function at its first call. The
+ * hint must be the first line, and Vite puts code of its own before a banner.
+ */
+function eagerCompilation(): Plugin {
+  return {
+    name: 'eager-compilation',
+    apply: 'build',
+    generateBundle: {
+      order: 'post',
+      handler(_, bundle) {
+        for (const file of Object.values(bundle))
+          if (file.type === 'chunk') file.code = `//# allFunctionsCalledOnLoad\n${file.code}`
+      },
+    },
+  }
+}
+
+/**
  * Appends the Workbox licenses to the license file. The service worker is built after the page, so the page's list
  * omits them.
  */
@@ -75,6 +93,7 @@ export default defineConfig({
     react(),
     ...sourcePlugins(),
     strictContentSecurityPolicy(),
+    eagerCompilation(),
     workersPlugin(),
     firstLoadPlugin(),
     manual(),

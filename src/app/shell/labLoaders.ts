@@ -5,7 +5,7 @@ import { showLoadErrorNotice } from '../../store/notices.ts'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
 
 /** Loads the run page that all labs share. */
-const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
+export const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
 
 /** It loads with a lab's views, so the page never suspends, which would delay it by up to 300 ms. */
 export const LazyLabPage = lazyComponent(async () => (await loadLabRunPage()).LabRunPage)

@@ -89,7 +89,11 @@ export function playMoves(
 
 function playMove(move: ScheduledMove, duration: number, after: () => void): void {
   const { phase } = move
-  const start = performance.now()
+  let start = performance.now()
+  // React renders the step in an earlier microtask. That time must not count, or the move would start with a jump.
+  queueMicrotask(() => {
+    start = performance.now()
+  })
   publish({ phase, progress: 0, move })
   let needsDuration = phase === 'changing'
   const tick = (now: number) => {
