@@ -38,7 +38,10 @@ export function reportOutcome(protocol: AnyProtocol, tested: TestedRun, askedMea
   return { conclusion: concluded && withoutStatements(concluded), toldValues, table }
 }
 
-const withoutStatements = ({ statements: _, ...conclusion }: Conclusion) => conclusion
+function withoutStatements(whole: Conclusion): OutcomeReport['conclusion'] {
+  const { statements: _, ...conclusion } = whole
+  return conclusion
+}
 
 export function findNextChanges({ story, progress }: AnyProtocol, run: FinishedRun): NextChanges {
   const [stuck] = progress?.stuck?.(run.end, run.scenario) ?? []

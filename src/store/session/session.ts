@@ -379,7 +379,10 @@ export const useSession = <Selected>(select: (session: SessionState) => Selected
 /** Returns the component's run, or undefined while no run is open. The component renders again at every step. */
 export const useLoadedRun = () => useSession((session) => session.opened)
 
-const withoutCursor = ({ cursor: _, frame: __, ...run }: LoadedRun): RunWithoutCursor => run
+function withoutCursor(opened: LoadedRun): RunWithoutCursor {
+  const { cursor: _, frame: __, ...run } = opened
+  return run
+}
 
 /** Like `useLoadedRun`, but the component does not render again when the user steps. */
 export const useRunWithoutCursor = (): RunWithoutCursor | undefined =>

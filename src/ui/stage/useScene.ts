@@ -39,13 +39,14 @@ export function useScene<Input extends Pick<SceneInput, 'recording'>, Extras ext
     // The keys step only the main run.
     if (!isSmall || !isAtRest || !stage.size?.width || opened?.recording !== input.recording) return
     let isWanted = true
-    const timer = setTimeout(async () => {
+    const prepareAll = async () => {
       await whenAnimationEnds()
       for (const run of isWanted ? listUpcomingRuns(opened, usePlayer.getState().steppingMode) : []) {
         await whenIdle()
         if (isWanted) prepare(run)
       }
-    }, MIN_PAUSE_ms)
+    }
+    const timer = setTimeout(() => void prepareAll(), MIN_PAUSE_ms)
     return () => {
       isWanted = false
       clearTimeout(timer)

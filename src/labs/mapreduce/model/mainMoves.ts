@@ -1,4 +1,5 @@
 import type { MessageRecord } from '../../../engine/record/step.ts'
+import { getOrCompute } from '../../../protocols/collections.ts'
 import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import {
   isRoutineMessage,
@@ -7,11 +8,14 @@ import {
   selectMessageRounds,
 } from '../../../store/player/mainMoves.ts'
 import type { MapReduceRun } from '../typedRun.ts'
-import { currentJobFocus } from './jobPhase.ts'
+import { currentJobFocus, type JobFocus } from './jobPhase.ts'
 import { buildJobViewModel } from './jobViewModel.ts'
 
 const kindOf = ({ message }: MessageRecord): MapReduceMessage['kind'] => (message as MapReduceMessage).kind
 const carriesPairs = (record: MessageRecord): boolean => kindOf(record) === 'piece'
+
+/** The moves of a press are planned while the page is idle, and twice more at the press. */
+const focusOfSteps = new WeakMap<MapReduceRun['recording'], Map<number, JobFocus>>()
 
 /** The columns change their width first. Then the pairs travel, and the other messages too if the nodes are drawn. */
 export const selectMovesOfJob =
@@ -21,7 +25,9 @@ export const selectMovesOfJob =
   ): MainMoveSelector =>
   (steps, visibleRecording) => {
     const from = (steps[0]?.index ?? 1) - 1
-    const focusAt = (step: number) => currentJobFocus(buildJobViewModel(recording.frame(step), scenario.config, false))
+    const known = getOrCompute(focusOfSteps, recording, () => new Map<number, JobFocus>())
+    const focusAt = (step: number) =>
+      getOrCompute(known, step, () => currentJobFocus(buildJobViewModel(recording.frame(step), scenario.config, false)))
     const isFolding =
       !toggles.shuffle && visibleRecording === recording && focusAt(from) !== focusAt(from + steps.length)
     const moves = selectMessageRounds(steps, visibleRecording, {
