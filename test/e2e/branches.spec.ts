@@ -1,6 +1,6 @@
 import { common } from './locators/common.ts'
 import { actions, forms, messageMenu } from './locators/manualActions.ts'
-import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, expectInvariant, open, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -27,7 +27,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
   await page.keyboard.press('End')
   await setTableView(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 44 })
-  await expect(page.locator('[data-property="Ideal"]')).toHaveAttribute('data-holds', 'false')
+  await expectInvariant(page, 'Ideal', false)
 
   await setTableView(page, false)
   await page.locator('svg [data-node="50"]').click()
@@ -49,7 +49,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
   await page.keyboard.press('End')
   await setTableView(page)
   expect(await pointersOf(page, 58)).toEqual({ succ: 4, pred: 50 })
-  await expect(page.locator('[data-property="Ideal"]')).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'Ideal', true)
   expect(before).not.toBe(here)
 })
 
@@ -74,10 +74,10 @@ test('manual node actions: crash, recover, leave, join, lookup, put, and an inva
     await page.locator('svg [data-node="15"]').click({ button: 'right' })
     await common.crashItem(page).click()
     await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'down')
-    await expect(page.locator('[data-property="AtLeastOneRing"]')).toHaveAttribute('data-holds', 'false')
+    await expectInvariant(page, 'AtLeastOneRing', false)
     await actions.recover(common.nodePanel(page, 15)).click()
     await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'member')
-    await expect(page.locator('[data-property="Ideal"]')).toHaveAttribute('data-holds', 'true')
+    await expectInvariant(page, 'Ideal', true)
   })
 
   await test.step('an invalid action is rejected with a reason and changes nothing', async () => {
@@ -102,7 +102,7 @@ test('manual node actions: crash, recover, leave, join, lookup, put, and an inva
     const left = (await modelOf('chord-join-50')).withActions({ do: 'leave', node: 15, at_step: 16 })
     await expectNarration(page, left, left.lastStep)
     expect(left.recording.stateAt(8, left.lastStep)).toMatchObject({ successor: 20 })
-    await expect(page.locator('[data-property="Ideal"]')).toHaveAttribute('data-holds', 'true')
+    await expectInvariant(page, 'Ideal', true)
     await actions.join(page).click()
     const join = forms.join(page)
     await forms.newNode(join).fill('15')

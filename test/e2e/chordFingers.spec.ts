@@ -1,7 +1,7 @@
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { menus, TABLE_VIEW } from './locators/topics.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, expectInvariant, open, test } from './support/fixtures.ts'
 import { openSettingsFromMainMenu } from './support/header.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { setLayer } from './support/stageMenus.ts'
@@ -79,13 +79,13 @@ test('successor lists, the menu of a node, the protocol settings and the finger 
   await test.step('a ring that splits in two stays intact with the corrected protocol', async () => {
     await open(page, '#/chord/chord-broken-two-rings')
     await page.keyboard.press('End')
-    await expect(dht.property(page, 'AtMostOneRing')).toHaveAttribute('data-holds', 'false')
+    await expectInvariant(page, 'AtMostOneRing', false)
     await dht.protocolButton(page).click()
     await chord.variantField(page).selectOption({ value: 'corrected' })
     await page.keyboard.press('Escape')
     await common.stepSlider(page).focus()
     await page.keyboard.press('End')
-    await expect(dht.property(page, 'AtMostOneRing')).toHaveAttribute('data-holds', 'true')
+    await expectInvariant(page, 'AtMostOneRing', true)
   })
 
   await test.step('the fingers can be hidden; a ring that routes by successors has none', async () => {

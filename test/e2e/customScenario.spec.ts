@@ -3,7 +3,7 @@ import { publicScenario, publicScenarioNames } from '../support/scenarios.ts'
 import { common } from './locators/common.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, expectInvariant, open, test } from './support/fixtures.ts'
 import { openNewScenario } from './support/header.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
@@ -31,13 +31,12 @@ test('a user builds a new ring on the page, renames it and reloads it', async ({
   await expect(page.locator('svg [data-node]')).toHaveCount(2)
 
   // The two nodes point to each other only after both have run their maintenance.
-  const ideal = page.locator('[data-property="Ideal"]')
-  await expect(ideal).toHaveAttribute('data-holds', 'false')
+  await expectInvariant(page, 'Ideal', false)
   for (let round = 0; round < 2; round++) {
     await clickMoreAction(page, actions.maintain(page))
     await page.keyboard.press('End')
   }
-  await expect(ideal).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'Ideal', true)
   await expect(common.anyBranchMenu(page)).toHaveCount(0)
 
   await scenarios.picker(page, title).click()

@@ -6,7 +6,7 @@ import { publicText } from '../support/scenarios.ts'
 import { modelChecker } from './locators/analysis.ts'
 import { protocolEditor as editor } from './locators/protocolEditor.ts'
 import { scenarios } from './locators/scenarios.ts'
-import { expect, open, showInvariants, test } from './support/fixtures.ts'
+import { expect, open, showInvariants, showSummary, test } from './support/fixtures.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -31,6 +31,7 @@ for (const [example, invariant] of Object.entries(INVARIANTS)) {
   test(`the lesson on ${example} leads to its bug, whose counterexample replays`, async ({ page }) => {
     await open(page, `#/custom/custom-${example}`)
     await pressTo(page, 'End', await lastStep(page))
+    await showSummary(page)
     await page.locator('[data-suggestion]').click()
     await expect(page).toHaveURL(new RegExp(`custom-${example}-broken`))
     // The URL changes while the previous run is still on screen.

@@ -6,7 +6,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { watchRenders } from './support/countRenders.ts'
 import { expect, open, openAsUser, showPanel, test, waitUntilReady } from './support/fixtures.ts'
 import { openFirstLesson, openSettingsFromMainMenu } from './support/header.ts'
-import { modelOf } from './support/model.ts'
+import { lastStep } from './support/stepping.ts'
 
 const LAPTOP = { width: 1366, height: 768 }
 test.use({ viewport: LAPTOP, contextOptions: { reducedMotion: 'reduce' } })
@@ -125,7 +125,7 @@ test.describe('the frame stands still', () => {
       // The header loads its menus when the page is idle.
       await page.waitForLoadState('networkidle')
       const main = page.locator('main')
-      const { length } = await modelOf(lesson)
+      const length = await lastStep(page)
       const presses = []
       for (
         let step = await main.getAttribute('data-step');

@@ -1,9 +1,8 @@
 import type { Page } from '@playwright/test'
 import { buildHdfsViewModel } from '../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { explainPlacementRule } from '../../src/labs/hdfs/model/placementReasons.ts'
-import { common } from './locators/common.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
-import { expect, open, openAsUser, test } from './support/fixtures.ts'
+import { expect, open, openAsUser, showSummary, test } from './support/fixtures.ts'
 import { openFromPicker, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -29,7 +28,7 @@ test('the picker opens HDFS scenarios; lost replicas are queued, and each target
     const title = await openFromPicker(page, name)
     await expect(job.scenarioPicker(page)).toContainText(title)
     await pressTo(page, 'End', await lastStep(page))
-    await expect(common.summary(page)).toBeVisible()
+    await showSummary(page)
   }
   await expect(page.locator('[data-rack]')).toHaveCount(3)
 

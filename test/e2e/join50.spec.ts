@@ -1,7 +1,7 @@
 import { formatOwnedKeyRange } from '../../src/labs/chord/model/nodeText.ts'
-import { chord, dht } from './locators/chord.ts'
+import { chord } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { enterPresenterMode, expect, open, showPanel, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, expectInvariant, open, showPanel, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { pointersOf, setTableView } from './support/ringTable.ts'
 import { expectSameHash } from './support/sameHash.ts'
@@ -35,7 +35,7 @@ test('C3 (CS162 slides 15 to 28): the arrow key steps through the pointers of ev
     const shown = await Promise.all([50, 58, 44].map((id) => pointersOf(page, id)))
     expect(shown, `slide ${slide}`).toEqual(expected)
   }
-  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'Ideal', true)
 
   await test.step('the summary marks the keys that have moved', async () => {
     await setTableView(page, false)

@@ -1,4 +1,4 @@
-import { expect, openAsUser, test } from './support/fixtures.ts'
+import { expect, openAsUser, showPanel, showSummary, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 import { pressTo } from './support/stepping.ts'
 
@@ -13,6 +13,7 @@ async function stepTo(page, name, index) {
 
 test('a lesson reports unfinished work in its summary, and the remedy there works', async ({ page }) => {
   await stepTo(page, 'chord-replicas-15', 5)
+  await showSummary(page)
   await expect(page.locator('[data-stuck]')).toHaveCount(1)
   await page.locator('[data-summary] [data-stuck] button').click()
   await expect(page.locator('[data-what-if-strip]')).toBeVisible()
@@ -32,9 +33,9 @@ test('a phone draws the barrier that the sentence names', async ({ page }) => {
   await expect(page.locator('[data-barrier] text')).toBeInViewport({ ratio: 0.999 })
 })
 
-test('the Merkle trees keep their root hashes beside the summary', async ({ page }) => {
+test('the Merkle trees keep their root hashes beside the side panel', async ({ page }) => {
   await stepTo(page, 'quorum-merkle', 5)
-  await expect(page.locator('[data-summary]')).toBeVisible()
+  await showPanel(page, 'Code')
   await expect(page.locator('[data-tree-node][data-outcome="same"] text')).toHaveText([/[0-9a-f]{4}/, /[0-9a-f]{4}/])
 })
 
@@ -42,8 +43,9 @@ test('on a phone, the summary leaves space for the last figure and opens on dema
   await page.setViewportSize({ width: 390, height: 844 })
   await stepTo(page, 'chord-fingers-80', 5)
   await expect(page.locator('[data-stage]')).toContainText('80 + 64')
-  await page.locator('[data-summary] summary').click()
-  await expect(page.locator('[data-summary] details p')).toBeInViewport({ ratio: 1 })
+  await expect(page.locator('[data-summary]')).toHaveCount(0)
+  await showSummary(page)
+  await expect(page.locator('[data-summary]')).toBeInViewport({ ratio: 1 })
 })
 
 test('Spark shows the input file before a task reads it, but no computed record', async ({ page }) => {

@@ -2,7 +2,7 @@ import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { actions, forms } from './locators/manualActions.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, expectInvariant, open, test } from './support/fixtures.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -61,13 +61,13 @@ test('after the crash that the tour suggests, one click repairs the ring', async
   await actions.crash(page).click()
   await chord.repairWithLists(page).click()
   await page.keyboard.press('End')
-  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'Ideal', true)
   await expect(dht.node(page, 50)).toHaveAttribute('data-standing', 'down')
   await expect(page.locator('[data-pointer="successor 44 58"]')).toHaveAttribute('data-tone', 'new')
   // The run ends with the step that repairs the ring.
   await page.keyboard.press('ArrowLeft')
   await expectStep(page, (await lastStep(page)) - 1)
-  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'false')
+  await expectInvariant(page, 'Ideal', false)
 })
 
 test('an added node finishes its join, also after a reload, and one Undo removes it', async ({ page }) => {
@@ -81,7 +81,7 @@ test('an added node finishes its join, also after a reload, and one Undo removes
   await open(page, '#/chord/chord-join-50/16')
   await addNode(27)
   await expect(dht.node(page, 27)).toHaveAttribute('data-standing', 'member')
-  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'Ideal', true)
   await addNode(40, 'manual')
   await expect(dht.node(page, 40)).toHaveAttribute('data-standing', 'joining')
   await common.undo(page).click()
@@ -101,5 +101,5 @@ test('the repair also corrects the lists that two crashes and an earlier join ha
   }
   await chord.repairWithLists(page).click()
   await page.keyboard.press('End')
-  await expect(dht.property(page, 'Ideal')).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'Ideal', true)
 })

@@ -9,7 +9,7 @@ import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
 import { menus, TABLE_VIEW } from './locators/topics.ts'
-import { expect, open, openAsUser, showInvariants, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, open, openAsUser, showInvariants, showSummary, test, waitUntilReady } from './support/fixtures.ts'
 import { changeSettings, openNewScenario, openSettingsFromMainMenu } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, plainNarration, type RunModel } from './support/model.ts'
@@ -79,6 +79,7 @@ test('six key presses show key → [values] at every reducer, also in presenter 
   await test.step('the summary’s suggestion runs the job without the combiner', async () => {
     await page.keyboard.press('p')
     await page.keyboard.press('End')
+    await showSummary(page)
     await job.turnOffCombiner(page).click()
     await expect(job.reducerRow(page, 'rose')).toHaveText(['rose', '1', '1', '1', '1', '4'])
   })

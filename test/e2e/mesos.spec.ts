@@ -10,6 +10,7 @@ import { mesos as ui } from './locators/mesos.ts'
 import {
   enterPresenterMode,
   expect,
+  expectInvariant,
   open,
   openAsUser,
   showInvariants,
@@ -99,7 +100,7 @@ test('M7 (CS162 slide 60): Hadoop is offered all resources, and MPI is offered t
   await expect(ui.cells(ui.bar(page, 'S1', 'mem_gb'), 'free')).toHaveCount(2)
   await goToEnd(page)
   await showInvariants(page)
-  await expect(page.locator('[data-property="EveryTaskRuns"]')).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'EveryTaskRuns', true)
 
   await test.step('presenter mode shows the figure with the offer ticket and the pseudocode', async () => {
     await open(page, `#/mesos/${LECTURE}/26`)

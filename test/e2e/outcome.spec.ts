@@ -12,7 +12,7 @@ import { lecture } from './locators/presenting.ts'
 import { quorum } from './locators/quorum.ts'
 import { question } from './locators/study.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { expect, open, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, open, openAsUser, showSummary, test, waitUntilReady } from './support/fixtures.ts'
 import { expectScreen, openLectureFile } from './support/lectures.ts'
 import { modelOf, modelOfDocument, plainNarration, RunModel } from './support/model.ts'
 import { expectStep, lastStep, pressTo } from './support/stepping.ts'
@@ -230,6 +230,7 @@ test('a suggestion that opens another run keeps its question on screen and answe
   const { question, answer } = JSON.parse(publicText('chord-join-50')).lesson.suggestion
   await openAsUser(page, '#/chord/chord-join-50')
   await page.keyboard.press('End')
+  await showSummary(page)
   await outcome.suggestion(page).click()
   await expect(page).toHaveURL(/chord-lost-notify/)
   await expect(outcome.whatIfStrip(page)).toContainText(question)
@@ -252,6 +253,7 @@ test('a suggestion that changes the run keeps its question on screen, and the co
   const changed = lesson.withActions(lookup)
   await openAsUser(page, '#/chord/chord-lookup-54')
   await page.keyboard.press('End')
+  await showSummary(page)
   await outcome.suggestion(page).click()
   await expect(outcome.whatIfStrip(page)).toContainText(question)
   await pressTo(page, 'End', changed.lastStep)

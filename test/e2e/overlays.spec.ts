@@ -3,7 +3,7 @@ import { KADEMLIA_CANDIDATE_LABELS } from '../../src/labs/overlays/model/progres
 import { getPrefixNextHopReason } from '../../src/labs/overlays/model/routingReason.ts'
 import { dht, overlays } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, expectInvariant, open, showInvariants, showState, test } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -16,16 +16,18 @@ test('D5, CAN: a lookup goes from zone to zone; a crashed node’s zone is taken
   await page.keyboard.press('End')
   await expect(page.locator('[data-hop]')).toHaveCount(4)
   await expect(overlays.holdsPointNote(page.locator('[data-station="21"]'))).toBeVisible()
+  await showInvariants(page)
+  await expect(page.locator('[data-property="ZonesTile"]')).toBeVisible()
   await expect(page.locator('[data-property="LeafSetsRight"]')).toHaveCount(0)
+  await showState(page)
   await page.locator('svg [data-node="62"]').click({ button: 'right' })
   await common.crashItem(page).click()
-  const tiles = page.locator('[data-property="ZonesTile"]')
-  await expect(tiles).toHaveAttribute('data-holds', 'false')
+  await expectInvariant(page, 'ZonesTile', false)
   await page.locator('svg [data-node="60"]').click()
   await overlays.repair(common.nodePanel(page, 60)).click()
   await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
   await page.keyboard.press('End')
-  await expect(tiles).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'ZonesTile', true)
 })
 
 test('the figures of Pastry, Tapestry and Kademlia', async ({ page }) => {

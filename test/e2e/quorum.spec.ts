@@ -12,6 +12,7 @@ import { historyPane, quorum, showSizes, showStaleness, sliderScreen } from './l
 import {
   enterPresenterMode,
   expect,
+  expectInvariant,
   open,
   openAsUser,
   setHash,
@@ -113,7 +114,7 @@ test('the W and R sliders decide whether a read is stale', async ({ page }) => {
     await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', String(isFresh))
     await goToEnd(page)
     await showInvariants(page)
-    await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', String(isFresh))
+    await expectInvariant(page, 'FreshReads', isFresh)
     await showSizes(page)
   }
   await open(page, '#/quorum/quorum-stale-read')
@@ -140,7 +141,7 @@ test('a stale get, the table of sizes, and the N slider', async ({ page }) => {
     )
     await expect(quorum.staleResult(page)).toBeVisible()
     await showInvariants(page)
-    await expect(quorum.invariant(page, 'FreshReads')).toHaveAttribute('data-holds', 'false')
+    await expectInvariant(page, 'FreshReads', false)
     await showSizes(page)
     await expect(quorum.guarantee(page)).toHaveAttribute('data-overlaps', 'false')
   })

@@ -4,7 +4,16 @@ import { merkleComparisonAt } from '../../src/labs/quorum/merkle/merkleCompariso
 import { buildReplicaCaptions } from '../../src/labs/quorum/model/schemeNotes.ts'
 import { common } from './locators/common.ts'
 import { quorum, showSizes } from './locators/quorum.ts'
-import { enterPresenterMode, expect, open, showInvariants, showState, test, waitForPaint } from './support/fixtures.ts'
+import {
+  enterPresenterMode,
+  expect,
+  expectInvariant,
+  open,
+  showInvariants,
+  showState,
+  test,
+  waitForPaint,
+} from './support/fixtures.ts'
 import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
 
@@ -74,7 +83,7 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     await goToEnd(page)
     await expect(node(page, 'N3')).toHaveAttribute('data-value', 'NIL')
     await showInvariants(page)
-    await expect(quorum.invariant(page, 'ReplicasAgree')).toHaveAttribute('data-holds', 'false')
+    await expectInvariant(page, 'ReplicasAgree', false)
   })
 
   await test.step('the menu of a replica starts anti-entropy, and wipes its disk', async () => {

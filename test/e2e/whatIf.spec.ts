@@ -1,7 +1,15 @@
 import { whatIf } from './locators/analysis.ts'
 import { common } from './locators/common.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { enterPresenterMode, expect, open, showState, test, waitUntilReady } from './support/fixtures.ts'
+import {
+  enterPresenterMode,
+  expect,
+  expectInvariant,
+  open,
+  showState,
+  test,
+  waitUntilReady,
+} from './support/fixtures.ts'
 import { expectNarration, labelOf, modelOf, plainNarration } from './support/model.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -43,7 +51,7 @@ test('12 of the 24 delivery orders return the old value, and an outcome can be p
   await common.stepSlider(page).fill('16')
   await expect(plainNarration(page)).toHaveText(/N3\b.*\b1\b.*\bbob\b/)
   await page.keyboard.press('End')
-  await expect(page.locator('[data-property="Linearizable"]')).toHaveAttribute('data-holds', 'true')
+  await expectInvariant(page, 'Linearizable', true)
 
   // The URL contains the branch.
   const steps = await page.locator('main').getAttribute('data-steps')

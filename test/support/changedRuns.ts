@@ -11,6 +11,7 @@ import { reportOutcome } from '../../src/narration/causes/runAnalysis.ts'
 import { withExperiments } from '../../src/narration/causes/runExperiments.ts'
 import { getLoadedProtocol, scenarioFormats } from '../../src/narration/registry.ts'
 import { concludeRun, countWords, MAX_CONCLUSION_WORDS } from '../../src/narration/story/concludeRun.ts'
+import { formatConclusionOpening } from '../../src/narration/story/conclusionOpening.ts'
 import { explainFinishedRun } from '../../src/narration/story/explainRun.ts'
 import { createFinishedRun } from '../../src/narration/story/finishedRun.ts'
 import { areSameValue, findOutcomeValue, formatReading } from '../../src/narration/story/outcome.ts'
@@ -164,7 +165,9 @@ function findFlawOfRepetition({ scenario, recording }) {
 /** The page shows the opening before the experiments end. Their report comes from a worker, so it must be plain data. */
 function findFlawOfReport(tested) {
   const protocol = getLoadedProtocol(tested.run.scenario.lab)
-  const opening = sentenceToText(concludeRun(protocol, { ...tested, experiments: [] }).opening).replace(/…$/, '')
+  const untested = { ...tested, experiments: [] }
+  const shown = formatConclusionOpening(protocol, untested) ?? concludeRun(protocol, untested).says
+  const opening = sentenceToText(shown).replace(/…$/, '')
   const whole = sentenceToText(structuredClone(reportOutcome(protocol, tested)).conclusion.says)
   return !whole.startsWith(opening) && `“${opening}” is replaced by: ${whole}`
 }

@@ -53,7 +53,7 @@ export function EmbeddedPage() {
 }
 
 function OpenStepInAppLink() {
-  // The link has the step.
+  // Render at every step, because the link contains the step number.
   useLoadedRun()
   return <OpenInAppLink link={getCurrentLink()} />
 }

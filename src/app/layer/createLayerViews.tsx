@@ -15,6 +15,7 @@ import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle
  */
 export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: LabViews, wholeRunViews: LabViews) {
   const source = { ...wholeRunViews, glossary: { ...wholeRunViews.glossary, ...layerLabViews.glossary } }
+  const withInvariantsOfLayer = { ...source, hiddenProperties: () => lens.hidden }
   const wholeRunView = deriveReadOnlyStore(mainView, (view) =>
     view.selected === undefined ? view : { ...view, selected: lens.part.toGlobal(view.selected) },
   )
@@ -48,7 +49,9 @@ export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: La
         showsInPresenterMode: true,
         Content: () => (
           <Whole>
-            <InvariantsPane hidden={lens.hidden} />
+            <TimelineLaneProviderContext value={withInvariantsOfLayer}>
+              <InvariantsPane />
+            </TimelineLaneProviderContext>
           </Whole>
         ),
       },

@@ -33,7 +33,7 @@ export function suggestNextChange(opened: LoadedRun, views: LabViews): Suggested
       measure: undefined,
       run: play([continuation]),
     }
-  const { next, toldValues } = analysisOf(opened) ?? {}
+  const { next, valuesInConclusion } = analysisOf(opened) ?? {}
   const { suggested, stuck } = next ?? {}
   if (suggested !== undefined) {
     const { question, label, measure } = suggested
@@ -52,7 +52,7 @@ export function suggestNextChange(opened: LoadedRun, views: LabViews): Suggested
   if (stuck === undefined) return undefined
   const question = `${sentenceToText(stuck.says).replace(/[.]?$/, '.')} Does the following change solve this problem?`
   // The remedy is about the failure that the conclusion tells.
-  const measure = toldValues?.findLast(({ isBad }) => isBad)?.id
+  const measure = valuesInConclusion?.findLast(({ isBad }) => isBad)?.id
   const { remedy } = stuck
   return views.remedy?.(opened) ?? (remedy && { question, label: remedy.label, measure, run: play(remedy.actions) })
 }

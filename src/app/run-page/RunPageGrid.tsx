@@ -40,7 +40,7 @@ export function RunPageGrid({ lab, views, run, WholeRunScope, children }: LabRun
   usePageBoxMeasurement(main, isPresenting)
   const figure = useRef<HTMLDivElement>(null)
   usePrintScaling(figure)
-  // The key steps of the other layers would seem to be missing.
+  // A layer has no warning, because the key steps of the other layers would seem to be missing.
   useUnreachedKeyStepWarning(page.isLayer ? undefined : run)
   useMarkLessonFinished(page.isLayer || page.isOwnSystem ? undefined : run)
   const title = `${useLabTitle(lab)}: ${run.scenario.title}`

@@ -7,7 +7,7 @@ import { useNarratedRun } from '../../store/player/narratedRun.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import { hasRunEnded, isAtEndOfRun } from '../../store/player/runEnd.ts'
 import { useCauseExperiments } from '../../store/session/analyzeMainRun.ts'
-import { conclusionOf } from '../../store/session/conclusionOf.ts'
+import { openingOfConclusion } from '../../store/session/conclusionOf.ts'
 import { useView } from '../../store/view.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
@@ -29,8 +29,8 @@ export function RunSentence({ hasActivity, topicLine, children }: RunSentencePro
   const hasConclusion = !hasActivity && narrated !== undefined && currentConclusion(narrated) !== undefined
   const isWaiting = hasConclusion && isTesting
   const [reservedFor, setReservedFor] = useState<Recording>()
-  const { says, opening } = (isWaiting && conclusionOf(narrated)) || {}
-  if (isWaiting && opening !== says && reservedFor !== narrated.recording) setReservedFor(narrated.recording)
+  if (isWaiting && openingOfConclusion(narrated) && reservedFor !== narrated.recording)
+    setReservedFor(narrated.recording)
   return (
     <div
       className={styles.narration}
@@ -64,7 +64,7 @@ export function NoticeBelowSentence({
   namesRemedy,
 }: RunPage & { namesRemedy?: boolean }) {
   const narrated = useNarratedRun()
-  // A drag changes that sentence in every frame, which must not render the notice.
+  // A drag changes the narration override in every frame, which must not render the notice.
   const isNarrationOverridden = useView((view) => view.narrationOverride !== undefined)
   const isKeyStepMode = useIsSteppingByKeySteps()
   if (narrated === undefined || isNarrationOverridden || hasActivity) return null

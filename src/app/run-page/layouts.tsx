@@ -20,7 +20,7 @@ import type { RunPage, SideRules } from './useRunPage.ts'
  * the mode changes.
  */
 export interface RunPageLayout extends SideRules {
-  /** Whether the user works with the page: its actions, the lab's editor, and the tabs of a pane. */
+  /** The controls that this mode shows. A key step can also show the actions. */
   readonly offers: { readonly actions: boolean; readonly editor: boolean; readonly paneHeader: boolean }
   readonly BelowSentence: (page: RunPage) => ReactNode
   readonly Footer?: (page: RunPage) => ReactNode

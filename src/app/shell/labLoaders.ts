@@ -7,7 +7,7 @@ import { lazyComponent } from '../../ui/lazyComponent.ts'
 /** Loads the run page that all labs share. */
 export const loadLabRunPage = () => import('../run-page/LabRunPage.tsx')
 
-/** It loads with a lab's views, so the page never suspends, which would delay it by up to 300 ms. */
+/** The run page loads with a lab's views, so that it never suspends. React would then delay it by up to 300 ms. */
 export const LazyLabPage = lazyComponent(async () => (await loadLabRunPage()).LabRunPage)
 
 /** A part of each lab that is loaded on first use and then cached. */

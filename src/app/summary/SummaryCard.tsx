@@ -6,7 +6,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import type { Lesson, LessonLink } from '../../labs/lesson.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
 import { useRunAnalysis } from '../../store/session/analyzeMainRun.ts'
-import { analysisOf, conclusionOf, outcomeTableOf } from '../../store/session/conclusionOf.ts'
+import { analysisOf, conclusionOf, openingOfConclusion, outcomeTableOf } from '../../store/session/conclusionOf.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { findPageThatOpenedRun } from '../../store/url/runOrigin.ts'
@@ -121,7 +121,7 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
           )}
         </div>
       </div>
-      {dock && main && createPortal(<DockedButton key={main.children} {...main} />, dock)}
+      {dock && main && !isTesting && createPortal(<DockedButton key={main.children} {...main} />, dock)}
     </section>
   )
 }
@@ -136,7 +136,7 @@ function buildCardContent(opened: LoadedRun, views: LabViews) {
   // The conclusion is normally the headline. It moves to the card if an author has written the last headline.
   const conclusion = currentConclusion(opened) ? undefined : conclusionOf(opened)
   return {
-    summary: conclusion && sentenceToText(analysis ? conclusion.says : conclusion.opening),
+    summary: conclusion && sentenceToText(openingOfConclusion(opened) ?? conclusion.says),
     isOutcome: !conclusion && outcomeTableOf(opened).rows.length > 0,
     suggestion: suggestNextChange(opened, views) ?? (analysis?.next && lesson.suggestion),
     // A replay leads back to its live system, and not on to another topic.

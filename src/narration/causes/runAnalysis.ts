@@ -9,11 +9,11 @@ import { buildOutcomeTable, type OutcomeTableContent } from './outcomeTable.ts'
 export interface OutcomeReport {
   readonly conclusion: Omit<Conclusion, 'statements'> | undefined
   /** The values that the conclusion is about. */
-  readonly toldValues: readonly Pick<OutcomeValue, 'id' | 'isBad'>[]
+  readonly valuesInConclusion: readonly Pick<OutcomeValue, 'id' | 'isBad'>[]
   readonly table: OutcomeTableContent
 }
 
-/** Both parts can take further simulations. */
+/** The suggested change and the remedy. Finding either may need more simulations. */
 export interface NextChanges {
   readonly suggested: SuggestedChange | undefined
   /** The first piece of unfinished work. */
@@ -30,12 +30,12 @@ export interface RunAnalysis extends OutcomeReport {
 /** @param askedMeasure the value that answers the user's question, if there is a question. */
 export function reportOutcome(protocol: AnyProtocol, tested: TestedRun, askedMeasure?: string): OutcomeReport {
   const concluded = concludeRun(protocol, tested, askedMeasure)
-  const toldValues = concluded?.statements.map(({ value: { id, isBad } }) => ({ id, isBad })) ?? []
+  const valuesInConclusion = concluded?.statements.map(({ value: { id, isBad } }) => ({ id, isBad })) ?? []
   const table = buildOutcomeTable(
     tested,
-    toldValues.map(({ id }) => id),
+    valuesInConclusion.map(({ id }) => id),
   )
-  return { conclusion: concluded && withoutStatements(concluded), toldValues, table }
+  return { conclusion: concluded && withoutStatements(concluded), valuesInConclusion, table }
 }
 
 function withoutStatements(whole: Conclusion): OutcomeReport['conclusion'] {

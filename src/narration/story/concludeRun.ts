@@ -1,22 +1,18 @@
 // Chooses the value that a conclusion is about, and writes its sentence.
-
 import type { Recording } from '../../engine/record/recording.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { capitalize } from '../../engine/text/plural.ts'
 import type { TestedRun } from '../causes/experiment.ts'
-import { FAULT_ACTIONS } from '../causes/faultActions.ts'
 import { describeFaults } from '../causes/faultClauses.ts'
 import { findCauses, isHelpfulFault, selectNamedFaults } from '../causes/findCauses.ts'
 import { changedValueInSentence, say, wrongValueInSentence } from '../sentence.ts'
-import type { AnyProtocol, Cause, FinishedRun, StoryValue, ValueExplanation } from './labStory.ts'
+import type { AnyProtocol, Cause, StoryValue, ValueExplanation } from './labStory.ts'
 import { findOutcomeValue } from './outcome.ts'
 
 export const MAX_CONCLUSION_WORDS = 40
 
 export interface Conclusion extends Omit<ValueExplanation, 'outcome' | 'mechanism' | 'written'> {
   readonly says: Sentence
-  /** The text to show while the experiments run. `says` begins with the same words. It is empty if none are certain. */
-  readonly opening: Sentence
   /** The parts of `says`, each with the value that it is about. */
   readonly statements: readonly { readonly value: StoryValue; readonly says: Sentence }[]
 }
@@ -31,18 +27,14 @@ type TellableValue = StoryValue & Required<Pick<StoryValue, 'explain'>>
 export function concludeRun(protocol: AnyProtocol, tested: TestedRun, askedMeasure?: string): Conclusion | undefined {
   const { run } = tested
   const failure = describeUserCodeFailure(protocol, run.recording)
-  if (failure) return { kind: 'userCodeFailed', says: failure, opening: failure, statements: [] }
-  const values = tested.outcome.filter((value): value is TellableValue => value.explain !== undefined)
+  if (failure) return { kind: 'userCodeFailed', says: failure, statements: [] }
+  const values = listTellableValues(tested)
   const important = findMostImportantValue(tested, values)
   if (important === undefined) return undefined
-  const asked = askedMeasure === undefined ? undefined : findOutcomeValue(values, askedMeasure)
-  const answer = asked ?? findResultOfLastRequest(tested, values)
-  const certain = answer ?? findLeadWithoutExperiments(run, values)
-  const lead = certain ?? important
+  const lead = findAnswer(tested, values, askedMeasure) ?? important
   const { explanation, wordings } = stateValue(protocol, tested, lead)
   // An answer must not hide a failure that the user has caused.
-  const isAlsoTold =
-    important.isBad && important !== lead && !answer?.isBad && findCauses(tested, important).some(isByUser)
+  const isAlsoTold = important.isBad && !lead.isBad && findCauses(tested, important).some(isByUser)
   const added = isAlsoTold ? stateValue(protocol, tested, important).wordings : []
   const versions = [
     ...added.flatMap((second) =>
@@ -59,39 +51,16 @@ export function concludeRun(protocol: AnyProtocol, tested: TestedRun, askedMeasu
   // The figure never goes back before the user's last change, because that change would seem to have no effect.
   const changedAt = run.changes.findLast(({ action }) => action.do !== 'advance')?.step.index ?? 0
   const hidesChange = explanation.moment !== undefined && explanation.moment.step < changedAt
-  const says = join(statements)
   return {
     ...presentation,
     ...(hidesChange && { moment: undefined, lostMessage: undefined }),
-    says,
-    opening: !isChanged(run) && !hasScriptedFaults(run) ? says : certain ? stateOpening(certain) : [],
+    says: join(statements),
     statements,
   }
 }
 
-const isChanged = ({ changes, originalScenario }: FinishedRun): boolean =>
-  changes.length > 0 || originalScenario !== undefined
-
-const hasScriptedFaults = ({ scenario, changes }: FinishedRun): boolean =>
-  scenario.actions.some(
-    (action) => FAULT_ACTIONS.has(action.do) && !action.omitted && changes.every((change) => change.action !== action),
-  )
-
-/** Only experiments can tell which good values the user has altered, or whose fault has caused a failure. */
-function findLeadWithoutExperiments(run: FinishedRun, values: readonly TellableValue[]): TellableValue | undefined {
-  const failure = values.find(({ isBad }) => isBad)
-  if (!isChanged(run)) return failure ?? values[0]
-  return hasScriptedFaults(run) ? undefined : failure
-}
-
-/** Returns the first sentence of a value's statement, without its end. A cause can take the place of the others. */
-function stateOpening(value: TellableValue): Sentence {
-  const { outcome, written } = value.explain([])
-  return written ? [] : say`${markOutcome(value, outcome.split('. ')[0] ?? '')}…`
-}
-
-const markOutcome = ({ isBad }: StoryValue, text: string) =>
-  (isBad ? wrongValueInSentence : changedValueInSentence)(text)
+export const listTellableValues = ({ outcome }: TestedRun): TellableValue[] =>
+  outcome.filter((value): value is TellableValue => value.explain !== undefined)
 
 const isByUser = ({ change }: Cause) => change.isByUser
 
@@ -113,8 +82,14 @@ function findMostImportantValue(tested: TestedRun, values: readonly TellableValu
   return (altered.find(({ isMinor }) => !isMinor) ?? altered[0])?.value ?? failure ?? values[0]
 }
 
-function findResultOfLastRequest({ run }: TestedRun, values: readonly TellableValue[]): TellableValue | undefined {
-  return run.changes.flatMap(({ step }) => values.find(({ request }) => request === step.action) ?? []).at(-1)
+/** Returns the value that answers the user's question, or else the result of the user's last request. */
+export function findAnswer(
+  { run }: TestedRun,
+  values: readonly TellableValue[],
+  askedMeasure?: string,
+): TellableValue | undefined {
+  const asked = askedMeasure === undefined ? undefined : findOutcomeValue(values, askedMeasure)
+  return asked ?? run.changes.flatMap(({ step }) => values.find(({ request }) => request === step.action) ?? []).at(-1)
 }
 
 /** Returns the wordings of one value, from the most complete to the shortest. */
@@ -122,7 +97,7 @@ function stateValue(protocol: AnyProtocol, tested: TestedRun, value: TellableVal
   const causes = value.namesItsCause ? [] : findCauses(tested, value)
   const explanation = value.explain(causes)
   const { mechanism, lostMessage } = explanation
-  const outcome = markOutcome(value, explanation.outcome)
+  const outcome = (value.isBad ? wrongValueInSentence : changedValueInSentence)(explanation.outcome)
   const faults = selectNamedFaults(tested.run, value, causes)
   // A setting or a request acts through the protocol, so the mechanism says more than its name.
   const named = faults.length > 0 || mechanism ? faults : causes

@@ -5,7 +5,6 @@ import { useCurrentLectureStopStore } from '../presentedStop.ts'
 import type { LoadedRun } from '../session/openRun.ts'
 import type { ViewState } from '../view.ts'
 import { currentConclusion, keyStepsOfRun } from './keySteps.ts'
-import type { AnimationTarget } from './player.ts'
 import type { SteppingMode } from './stops.ts'
 
 export interface PlayerPosition {
@@ -28,7 +27,10 @@ type Toggles = Readonly<Record<string, boolean>>
 const hiddenLayers = new WeakMap<Toggles, Toggles>()
 
 /** Returns the layers that the screen turns on or off. */
-export function findTogglesOfScreen(opened: LoadedRun, player: PlayerPosition & AnimationTarget): Toggles | undefined {
+export function findTogglesOfScreen(
+  opened: LoadedRun,
+  player: PlayerPosition & { readonly targetStep: number | undefined },
+): Toggles | undefined {
   const { fixedToggles } = useCurrentLectureStopStore.getState()
   const shown = fixedToggles ?? findDisplayedKeyStep(opened, player)?.definition.show
   if (shown || player.targetStep !== undefined || !currentConclusion(opened)) return shown

@@ -19,6 +19,8 @@ async function analyze({ scenario, builtIn, length, askedMeasure }: AnalysisRequ
   for (const each of builtIn ? [scenario, builtIn] : [scenario])
     await loadScenarioDependencies(each, { now: () => performance.now() })
   const protocol = getLoadedProtocol(scenario.lab)
+  // Only the page has the results of slow functions that the user wrote, so it must do the analysis itself.
+  if (protocol.format.userCode?.isReady(scenario) === false) throw new Error('The user’s code is too slow to run again')
   const recorder = new Recorder(protocol, scenario)
   // The user's code can reach its time limit in only one of the two runs.
   if (!recorder.advance(length + 1) || recorder.recording.length !== length) throw new Error('The runs differ')

@@ -4,8 +4,11 @@ import type { AnalysisRequest } from './analysisWorker.ts'
 /** A worker that has finished. It is used again, because its start takes longer than most analyses. */
 let idleWorker: Worker | undefined
 
-/** Calls `publish` with each version of the analysis. Resolves to false if the worker fails or `signal` aborts. */
-export function analyzeInWorker(
+/**
+ * Calls `publish` with each version of the analysis. Resolves to false if the worker fails or `signal` aborts, and
+ * rejects if the worker cannot start.
+ */
+export async function analyzeInWorker(
   request: AnalysisRequest,
   publish: (analysis: RunAnalysis) => void,
   signal: AbortSignal,

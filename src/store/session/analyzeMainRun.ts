@@ -32,12 +32,13 @@ async function analyze(opened: LoadedRun, askedMeasure: string | undefined, sign
   }
   const { scenario, builtIn } = finishedRunOf(opened)
   const request = { scenario, builtIn, length: opened.recording.length, askedMeasure }
-  if ((canStartWorkers && (await analyzeInWorker(request, publish, signal))) || signal.aborted) return
+  const isDone = canStartWorkers && (await analyzeInWorker(request, publish, signal).catch(() => false))
+  if (isDone || signal.aborted) return
   const slices = await import('./analyzeInSlices.ts').catch(() => void showLoadErrorNotice('the causes of this run'))
   // As in `guardStory`, the run stays on screen after an error, which is reported as uncaught.
   await slices
     ?.analyzeInSlices([opened.protocol, untestedRunOf(opened), askedMeasure], publish, signal)
-    .catch(reportError)
+    .catch((error: unknown) => reportError(error))
   if (!signal.aborted && awaitsNextChanges(opened))
     publish({ isTooLarge: false, ...outcomeReportOf(opened), next: { suggested: undefined, stuck: undefined } })
 }
@@ -47,7 +48,7 @@ let current:
   | undefined
 
 /** Resolves when the main run is analyzed, or when another run or question has replaced it. */
-export async function analyzeMainRun(): Promise<void> {
+async function analyzeMainRun(): Promise<void> {
   const opened = getRunOfMainSession()
   if (opened === undefined || !awaitsNextChanges(opened)) return
   const [{ recording }, askedMeasure] = [opened, askedMeasureOf(opened)]
@@ -77,7 +78,7 @@ export function warmUpAnalysis(): void {
   if (canStartWorkers && current === undefined && length <= MAX_STEPS_FOR_WARM_UP) void analyzeMainRun()
 }
 
-/** Resolves when the conclusion of the main run, if it has one, has its causes. */
+/** If the main run ends with a conclusion, resolves when that run is analyzed. */
 export async function testCausesOfMainRun(): Promise<void> {
   const opened = getRunOfMainSession()
   if (opened && awaitsCauses(opened)) await analyzeMainRun()

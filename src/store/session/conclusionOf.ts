@@ -1,8 +1,10 @@
 import type { Recording } from '../../engine/record/recording.ts'
+import type { Sentence } from '../../engine/record/stepNote.ts'
 import type { TestedRun } from '../../narration/causes/experiment.ts'
 import { withoutExperiments } from '../../narration/causes/measureOutcome.ts'
 import type { OutcomeTableContent } from '../../narration/causes/outcomeTable.ts'
 import { type OutcomeReport, type RunAnalysis, reportOutcome } from '../../narration/causes/runAnalysis.ts'
+import { formatConclusionOpening } from '../../narration/story/conclusionOpening.ts'
 import type { FinishedRun } from '../../narration/story/labStory.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import { askedMeasureOf } from './askedQuestion.ts'
@@ -45,3 +47,11 @@ export function outcomeReportOf(opened: LoadedRun): OutcomeReport {
 export const conclusionOf = (opened: LoadedRun): OutcomeReport['conclusion'] => outcomeReportOf(opened).conclusion
 
 export const outcomeTableOf = (opened: LoadedRun): OutcomeTableContent => outcomeReportOf(opened).table
+
+const openings = new WeakMap<OutcomeReport, Sentence | undefined>()
+
+/** Returns the text that stands for the conclusion while its causes are tested, unless the conclusion is complete. */
+export function openingOfConclusion(opened: LoadedRun): Sentence | undefined {
+  const open = () => formatConclusionOpening(opened.protocol, untestedRunOf(opened), askedMeasureOf(opened))
+  return analysisOf(opened) ? undefined : getOrCompute(openings, outcomeReportOf(opened), open)
+}

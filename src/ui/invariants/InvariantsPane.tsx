@@ -10,7 +10,7 @@ import styles from './InvariantsPane.module.css'
 import { listInvariantsAtCursor } from './invariantRows.ts'
 
 interface InvariantsPaneProps {
-  /** The invariants to omit, besides those that do not apply to the run. */
+  /** The invariants to omit while they are not violated. */
   hidden?: readonly string[] | undefined
   /** Maps an invariant's name to the pane that explains its violation. A click on the row opens that pane. */
   explainedBy?: Readonly<Record<string, PaneId>>
@@ -40,7 +40,7 @@ export function InvariantsPane({ hidden = [], explainedBy = {} }: InvariantsPane
   const rows = listInvariantsAtCursor(opened, lab).map(
     (row, i): InvariantRowModel => ({
       ...row,
-      isRelevant: row.isRelevant && !hidden.includes(row.property.name),
+      isRelevant: row.isRelevant && (row.status === 'violated' || !hidden.includes(row.property.name)),
       turns: turns?.[i] ?? [],
       pane: explainedBy[row.property.name],
     }),

@@ -12,7 +12,7 @@ import { useSteppingMode } from '../../store/player/player.ts'
 import { currentViewHeadline } from '../../store/player/viewHeadline.ts'
 import { useCurrentLectureStopStore, useLectureTask } from '../../store/presentedStop.ts'
 import { useStoreSelector } from '../../store/runStore.ts'
-import { conclusionOf } from '../../store/session/conclusionOf.ts'
+import { openingOfConclusion } from '../../store/session/conclusionOf.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { mainView, useView } from '../../store/view.ts'
 import { Narration } from './Narration.tsx'
@@ -56,6 +56,7 @@ export function StepNarration({ headline, isTesting }: StepNarrationProps) {
     claim ??
     narrationForFrame(narrated.frame, opened.protocol, narrationBeforeFirstStep(opened.scenario))
   // Only the start of a conclusion is certain while the experiments run. A screen reader speaks it once, when it is whole.
-  const opening = isTesting && sentence === currentConclusion(narrated) ? conclusionOf(narrated)?.opening : undefined
+  const isConclusion = narrated.cursor === narrated.length && sentence === currentStoryHeadline(narrated)
+  const opening = isTesting && isConclusion ? openingOfConclusion(narrated) : undefined
   return <Narration sentence={opening ?? sentence} spoken={isLoading || opening ? [] : sentence} />
 }

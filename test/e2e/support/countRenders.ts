@@ -6,7 +6,7 @@ const PARTS = {
   figure: '[data-figure]',
   header: 'header:not(main *)',
   menus: '[aria-haspopup], [data-radix-popper-content-wrapper]',
-  panels: '[aria-label="Panels"], aside, [aria-label="Invariants"]',
+  panels: ':has(> [data-toggle]), aside, section:has([data-property])',
   rest: 'html',
 }
 

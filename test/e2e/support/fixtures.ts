@@ -196,4 +196,21 @@ export async function showPanel(page: Page, panel: SidePanelToggle | 'Messages',
 /** Shows the pane with the state and the messages in flight. */
 export const showState = (page: Page) => showPanel(page, 'State', 'State')
 
+/** Checks an invariant's row. If the Invariants pane is closed, it opens for a moment. */
+export async function expectInvariant(page: Page, name: string, holds: boolean) {
+  const isOpen = async (panel) => (await common.panelToggle(page, panel).getAttribute('aria-pressed')) === 'true'
+  const [hadCode, hadState, hadInvariants] = await Promise.all(['Code', 'State', 'Checks'].map(isOpen))
+  await showInvariants(page)
+  await expect(page.locator(`[data-property="${name}"]`)).toHaveAttribute('data-holds', String(holds))
+  if (!hadInvariants) await common.panelToggle(page, hadCode ? 'Code' : hadState ? 'State' : 'Checks').click()
+}
+
+/** At the end of a lesson, shows its summary, which needs one more press unless it fits beside the figure. */
+export async function showSummary(page: Page) {
+  await expect(common.summary(page).or(common.showSummary(page))).toBeVisible()
+  await waitUntilReady(page)
+  if (await common.showSummary(page).isVisible()) await common.showSummary(page).click()
+  await expect(common.summary(page)).toBeVisible()
+}
+
 export const showInvariants = (page: Page) => showPanel(page, 'Checks')

@@ -33,6 +33,6 @@ test.each(suggestions.filter(({ measure }) => measure))(
     const { opened } = mainSession.getState()
     const answer = findOutcomeValue(untestedRunOf(opened).outcome, measure)
     expect(answer).toBeDefined()
-    expect(outcomeReportOf(opened).toldValues[0].id).toBe(answer.id)
+    expect(outcomeReportOf(opened).valuesInConclusion[0].id).toBe(answer.id)
   },
 )

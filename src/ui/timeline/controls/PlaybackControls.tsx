@@ -41,7 +41,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         type="button"
         className={`${styles.button} ${styles.next}`}
         aria-label={offersSummary ? 'Show the summary' : 'Next step'}
-        title={offersSummary ? 'Show the summary (→)' : 'Next step (→)'}
+        title={offersSummary ? 'Show the summary' : 'Next step (→)'}
         data-next-step
         disabled={atLastStop && !offersSummary}
         onClick={offersSummary ? showSummary : forward}

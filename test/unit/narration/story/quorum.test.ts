@@ -66,6 +66,14 @@ test.each([
   },
 )
 
+test('a read that misses a write without a result has a conclusion', { tags: ['slow'] }, () => {
+  const faults = [
+    { kind: 'crash', when: 476, target: 864 },
+    { kind: 'drop', when: 747, target: 352 },
+  ]
+  expect(findFlawsOfExplanation(applyRandomFaults('quorum-new-then-old', faults))).toEqual([])
+})
+
 test.each(LESSONS)('%s has a flawless explanation', { tags: ['slow'] }, (name) => {
   expect(findFlawsOfExplanation(changeLesson(name))).toEqual([])
 })
