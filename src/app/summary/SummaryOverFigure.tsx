@@ -5,7 +5,8 @@ import { IconButton } from '../../ui/controls/IconButton.tsx'
 import styles from './SummaryOverFigure.module.css'
 
 /** Moves the focus to the card, so that a screen reader speaks it, and keeps the keyboard out of the covered figure. */
-function takeOverFigure(box: HTMLElement): () => void {
+function takeOverFigure(box: HTMLElement | null): (() => void) | undefined {
+  if (box === null) return undefined
   const [main, figure] = [box.closest('main'), box.parentElement?.previousElementSibling]
   figure?.toggleAttribute('inert', true)
   box.focus({ preventScroll: true })

@@ -1,4 +1,4 @@
-import type { ComponentProps, ReactNode } from 'react'
+import { type ComponentProps, isValidElement, type ReactNode } from 'react'
 import { shallow } from 'zustand/shallow'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { ActionFormProps } from '../controls/ActionForm.tsx'
@@ -64,7 +64,12 @@ type SingleEntry = Exclude<ActionEntries, false | undefined | readonly unknown[]
 /** Whether two entries look the same while their menu or form is closed. */
 export function haveSameButton(a: ActionEntry, b: ActionEntry): boolean {
   const listLooks = (entry: ActionEntry): unknown[] => {
-    if ('element' in entry) return ['element', entry.element]
+    if ('element' in entry) {
+      const { element } = entry
+      return isValidElement<object>(element)
+        ? [element.type, element.key, ...Object.entries(element.props).flat()]
+        : [element]
+    }
     if ('entries' in entry) return ['menu', entry.name]
     if ('fields' in entry) return ['form', entry.open]
     return ['command', entry.hint, entry.disabled, ...Object.entries(entry.button ?? {}).flat()]

@@ -6,7 +6,7 @@ import { sentenceSegmentToMentionedItem } from '../../scene/mention.ts'
 import { TextWithFormulas } from '../formula/TextWithFormulas.tsx'
 import styles from './Narration.module.css'
 import { NodeChip, type NodeChipStyleGetter } from './NodeChip.tsx'
-import { SPACE_BETWEEN_SENTENCES } from './sentenceLines.ts'
+import { MAX_UNBROKEN_LENGTH, NOUN_OF_NODE, SPACE_BETWEEN_SENTENCES } from './sentenceLines.ts'
 import { truncateLongWords } from './truncateLongWords.ts'
 
 interface SegmentStyle {
@@ -74,9 +74,6 @@ function keepValuesWhole(text: string, renderText = (part: string): ReactNode =>
 /** Browsers may break a line between a node chip and the punctuation after it, so both are wrapped in one element. */
 const LEADING_PUNCTUATION = /^[.,:;)]+/
 
-/** A chip stays on the line of its noun, so the space between them moves into that element too. */
-const NOUN_OF_NODE = /\b(node|datanode|replica|worker|agent|client) $/i
-
 const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'object' && 'node' in segment
 
 /**
@@ -84,9 +81,6 @@ const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'obj
  * in-flight messages shows it in full.
  */
 const MAX_LINE_LENGTH = 36
-
-/** A longer highlight may wrap, because it might not fit in a window that is 320 px wide. */
-const MAX_UNBROKEN_LENGTH = 28
 
 /** The ends of an interval stay on one line, as in "44 and 58" or "(44, 58]". */
 const FINAL_PAIR_OF_NUMBERS = /(\d+ and \d+|[([]\d+, \d+[)\]])$/

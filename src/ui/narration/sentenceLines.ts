@@ -3,9 +3,9 @@ import { type Sentence, type SentenceSegment, sentenceToText } from '../../engin
 import { estimateTextWidth } from '../../scene/graphics/fitText.ts'
 
 /** The width of the narration's serif font, relative to the font of the figures. */
-const SERIF_WIDTH = 0.9
+const SERIF_WIDTH = 0.875
 /** An estimate can be this much too low. A line that is too long would add a line to the paragraph. */
-const SAFETY_MARGIN = 1.04
+const SAFETY_MARGIN = 1.03
 
 /** A word, with the characters that stay on its line. Widths are in em. */
 interface Word {
@@ -15,14 +15,21 @@ interface Word {
 
 export const SPACE_BETWEEN_SENTENCES = /(?<=[.?!]”?) (?=\p{Lu}|$)/u
 
+/** A chip stays on the line of its noun. */
+export const NOUN_OF_NODE = /\b(node|datanode|replica|worker|agent|client) $/i
+
+/** A longer highlight may wrap, because it might not fit in a window that is 320 px wide. */
+export const MAX_UNBROKEN_LENGTH = 28
+
 const measureText = (text: string): number => estimateTextWidth(text, SERIF_WIDTH)
 
-/** Returns the width of a segment that is drawn as a box, as in `Narration.module.css`. */
+/** Returns the width of a segment that never wraps, as in `Narration.module.css`. */
 function measureBox(segment: SentenceSegment, isFirstMention: boolean): number | undefined {
   if (typeof segment === 'string') return undefined
   const text = sentenceToText([segment])
   if ('node' in segment) return isFirstMention ? Math.max(1.25, estimateTextWidth(text, 0.62) + 0.47) : undefined
   if ('call' in segment) return estimateTextWidth(text, 0.8, 'code') + 0.55
+  if ('change' in segment && text.length <= MAX_UNBROKEN_LENGTH) return measureText(text) + 0.24
   return 'key' in segment ? estimateTextWidth(String(segment.key), 0.83) + 1.14 : undefined
 }
 
@@ -42,7 +49,10 @@ function listWords(sentence: Sentence): Word[] {
       word.width += box
       continue
     }
-    const parts = typeof segment === 'string' ? segment.split(SPACE_BETWEEN_SENTENCES) : [sentenceToText([segment])]
+    const isBeforeChip = nodeOf(sentence[i + 1] ?? '') !== undefined
+    const bindNoun = (text: string) => (isBeforeChip ? text.replace(NOUN_OF_NODE, '$1\u00a0') : text)
+    const parts =
+      typeof segment === 'string' ? bindNoun(segment).split(SPACE_BETWEEN_SENTENCES) : [sentenceToText([segment])]
     if (typeof segment === 'object' && nodeOf(segment) === undefined) word.width += 0.24
     for (const [j, part] of parts.entries()) {
       if (j > 0) startWord(true)

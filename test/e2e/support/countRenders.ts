@@ -12,17 +12,16 @@ const PARTS = {
 
 function installHook(parts) {
   const [COMPONENT_TAGS, PORTAL_TAG, PERFORMED_WORK] = [[0, 1, 11, 15], 4, 1]
-  const findElementBelow = (fiber) => {
-    if (fiber.stateNode instanceof Element) return fiber.stateNode
-    for (let child = fiber.child; child; child = child.sibling) {
-      const element = findElementBelow(child)
-      if (element) return element
-    }
-    return undefined
+  function listElements(fiber) {
+    if (fiber.stateNode instanceof Element) return [fiber.stateNode]
+    const elements = []
+    for (let child = fiber.child; child; child = child.sibling) elements.push(...listElements(child))
+    return elements
   }
   function visit(fiber, parent) {
     if (COMPONENT_TAGS.includes(fiber.tag) && fiber.flags & PERFORMED_WORK) {
-      const element = findElementBelow(fiber) ?? parent
+      const elements = listElements(fiber)
+      const element = elements.length === 1 ? elements[0] : parent
       const [part] = Object.entries(parts).find(([, selector]) => element.closest(selector)) ?? ['rest']
       globalThis.renderCounts[part]++
     }

@@ -6,6 +6,12 @@ import { IconButton } from '../../controls/IconButton.tsx'
 import { registerNextButtonSlot } from './nextButtonSlot.ts'
 import styles from './PlaybackControls.module.css'
 
+// React skips an element that is the same object as before.
+const BACK_ICON = <ChevronLeft size={18} strokeWidth={2.2} />
+const NEXT_ICON = <ChevronRight size={18} strokeWidth={2.2} />
+const PAUSE_ICON = <Pause size={14} fill="currentColor" strokeWidth={1.4} />
+const PLAY_ICON = <Play size={14} fill="currentColor" className={styles.triangle} />
+
 /** The buttons for step back, play and Next. */
 export const PlaybackControls = memo(function PlaybackControls({
   atStart,
@@ -21,7 +27,7 @@ export const PlaybackControls = memo(function PlaybackControls({
   return (
     <div className={styles.transport} role="group" aria-label="Playback">
       <IconButton className={styles.button} label="Step back" shortcut="←" disabled={atStart} onClick={back}>
-        <ChevronLeft size={18} strokeWidth={2.2} />
+        {BACK_ICON}
       </IconButton>
       <button
         type="button"
@@ -31,11 +37,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         disabled={atStart && atLastStop}
         onClick={toggle}
       >
-        {playing ? (
-          <Pause size={14} fill="currentColor" strokeWidth={1.4} />
-        ) : (
-          <Play size={14} fill="currentColor" className={styles.triangle} />
-        )}
+        {playing ? PAUSE_ICON : PLAY_ICON}
       </button>
       <button
         type="button"
@@ -47,7 +49,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         onClick={offersSummary ? showSummary : forward}
       >
         {offersSummary ? 'Summary' : 'Next'}
-        {offersSummary || <ChevronRight size={18} strokeWidth={2.2} />}
+        {offersSummary || NEXT_ICON}
       </button>
       <div ref={registerNextButtonSlot} className={styles.slot} />
     </div>
