@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { usePlayer } from './player/player.ts'
 import { mainView } from './view.ts'
 
 /** Whether the run has ended, and its summary waits for one more press of Next. */
@@ -11,3 +12,6 @@ export const isSummaryOpen = (): boolean => mainView.getState().pane === 'Summar
 export function closeSummary(): void {
   if (isSummaryOpen()) mainView.setState({ pane: undefined })
 }
+
+/** A step back from the open summary returns to the last figure. */
+export const closeSummaryOrStepBack = (): void => (isSummaryOpen() ? closeSummary() : usePlayer.getState().back())

@@ -49,10 +49,13 @@ test('a run ends with a summary that leads to the next topic, also in presenter 
   await expect(summary).toBeInViewport({ ratio: 1 })
   expect(await figureBox()).toEqual(before)
   await expectNoViolations(page, 'the summary')
-  await page.keyboard.press('Escape')
-  await expect(summary).toHaveCount(0)
-  await page.keyboard.press('ArrowRight')
-  await expect(summary).toBeVisible()
+  for (const key of ['Escape', 'ArrowLeft']) {
+    await page.keyboard.press(key)
+    await expect(summary).toHaveCount(0)
+    await expect(page.locator('main')).toBeFocused()
+    await page.keyboard.press('ArrowRight')
+    await expect(summary).toBeVisible()
+  }
   await page.keyboard.press('q')
   await expect(summary).toHaveCount(0)
   await page.keyboard.press('q')

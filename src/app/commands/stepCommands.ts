@@ -4,7 +4,7 @@ import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../
 import { usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
-import { showSummary, useIsSummaryOffered } from '../../store/summary.ts'
+import { closeSummaryOrStepBack, showSummary, useIsSummaryOffered } from '../../store/summary.ts'
 import {
   doesArrowKeyChangeLectureScreen,
   getLecturePlayer,
@@ -111,10 +111,7 @@ export const stepCommands: readonly AppCommand[] = [
       title: 'Step back',
       keys: ['ArrowLeft', 'PageUp'],
       repeats: true,
-      ...withLectureNavigation(
-        -1,
-        onPageOrRun('back', () => player().back(), canStepBack),
-      ),
+      ...withLectureNavigation(-1, onPageOrRun('back', closeSummaryOrStepBack, canStepBack)),
     },
     summary: {
       title: 'Show the summary after the last step',

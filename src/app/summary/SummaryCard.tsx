@@ -24,7 +24,7 @@ import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
 import { RunFailureNotice } from '../run-page/RunFailureNotice.tsx'
 import styles from './SummaryCard.module.css'
-import { findWrittenReplaySummary, getRunSummaryTexts } from './summaryContent.ts'
+import { countLikelyChanges, findWrittenReplaySummary, getRunSummaryTexts } from './summaryContent.ts'
 import { useIsTappingOver } from './useIsTappingOver.ts'
 
 interface SummaryCardProps {
@@ -71,6 +71,7 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
       aria-label="Summary"
       data-summary={isOutcome ? 'outcome' : 'lesson'}
       aria-busy={isTesting || undefined}
+      data-expects-columns={(isTesting && isOutcome && countLikelyChanges(opened) > 1) || undefined}
     >
       {idea && (
         <>
@@ -116,7 +117,7 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
               {suggestion.label}
             </Button>
           )}
-          {onward && !dock && (
+          {onward && !dock && !isTesting && (
             <ArrowButton {...onward} weight={isSuggestionFirst ? 'quiet' : 'solid'} className={styles.next} />
           )}
         </div>

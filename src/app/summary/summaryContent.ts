@@ -1,5 +1,8 @@
+import { areEqualAsJson } from '../../engine/record/difference.ts'
 import type { LabLessons, Lesson } from '../../labs/lesson.ts'
+import { FAULT_ACTIONS } from '../../narration/causes/faultActions.ts'
 import { currentConclusion } from '../../store/player/keySteps.ts'
+import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
 import { findPageThatOpenedRun } from '../../store/url/runOrigin.ts'
 
@@ -20,4 +23,12 @@ export function getRunSummaryTexts(opened: LoadedRun, lessons: LabLessons): LabL
 export function findWrittenReplaySummary(opened: LoadedRun): string | undefined {
   const isReplay = findPageThatOpenedRun(opened.scenario)?.kind === 'live'
   return isReplay && !currentConclusion(opened) ? opened.scenario.beats?.at(-1)?.notes : undefined
+}
+
+/** Estimates the number of columns that the outcome's table will get, so that the panel can have its width in advance. */
+export function countLikelyChanges(opened: LoadedRun): number {
+  const { scenario, changes, originalScenario } = finishedRunOf(opened)
+  const faults = scenario.actions.filter((action) => FAULT_ACTIONS.has(action.do) && !action.omitted)
+  const hasOtherSettings = originalScenario !== undefined && !areEqualAsJson(scenario.config, originalScenario.config)
+  return new Set([...faults, ...changes.map(({ action }) => action)]).size + Number(hasOtherSettings)
 }

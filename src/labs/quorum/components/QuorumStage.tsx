@@ -48,7 +48,7 @@ function Stage({ opened }: { opened: QuorumRun }) {
       space={scene.space}
       figureClass={input.keySteps && styles.keyStep}
       subject={scene.highlight}
-      label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}.`}
+      label={`Quorum system. Storage nodes: ${config.nodes.length}. Clients: ${ids.length - config.nodes.length}`}
       ids={ids}
       moment={moment}
       menuTitle={String}

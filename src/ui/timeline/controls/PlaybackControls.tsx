@@ -1,7 +1,7 @@
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { memo } from 'react'
 import { usePlayer } from '../../../store/player/player.ts'
-import { showSummary, useIsSummaryOffered } from '../../../store/summary.ts'
+import { closeSummaryOrStepBack, showSummary, useIsSummaryOffered } from '../../../store/summary.ts'
 import { IconButton } from '../../controls/IconButton.tsx'
 import { registerNextButtonSlot } from './nextButtonSlot.ts'
 import styles from './PlaybackControls.module.css'
@@ -23,10 +23,16 @@ export const PlaybackControls = memo(function PlaybackControls({
 }) {
   const playing = usePlayer((player) => player.playing)
   const offersSummary = useIsSummaryOffered()
-  const { back, forward, toggle } = usePlayer.getState()
+  const { forward, toggle } = usePlayer.getState()
   return (
     <div className={styles.transport} role="group" aria-label="Playback">
-      <IconButton className={styles.button} label="Step back" shortcut="←" disabled={atStart} onClick={back}>
+      <IconButton
+        className={styles.button}
+        label="Step back"
+        shortcut="←"
+        disabled={atStart}
+        onClick={closeSummaryOrStepBack}
+      >
         {BACK_ICON}
       </IconButton>
       <button
