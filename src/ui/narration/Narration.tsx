@@ -12,8 +12,8 @@ import { getPlainNodeChipStyle, type NodeChipStyleGetter } from './NodeChip.tsx'
 import { renderSegments } from './renderSegments.tsx'
 import { planSentenceLines } from './sentenceLines.ts'
 import { truncateLongWords } from './truncateLongWords.ts'
-import { useLineWidth } from './useLineWidth.ts'
 import { TimelineLaneProviderContext, useNodeChipStyle } from './useNodeChipStyle.ts'
+import { useParagraphBox } from './useParagraphBox.ts'
 
 interface NarrationProps {
   sentence: Sentence
@@ -33,12 +33,12 @@ interface NarrationProps {
 export function Narration({ sentence, spoken = sentence, isLive = true, toneOf, keepsLongWords }: NarrationProps) {
   const toneInRun = useNodeChipStyle()
   const text = sentenceToText(sentence)
-  const [paragraph, lineWidth] = useLineWidth(text)
-  const lines = lineWidth === undefined ? undefined : planSentenceLines(sentence, lineWidth)
   // A third line would push the figure down on a projector, and beside the column of a question.
   const isPresenting = useIsPresenting()
   const hasTwoLines = useCurrentLectureStopStore((stop) => stop.hasPanelColumn && !stop.task) || isPresenting
-  const exceedsTwoLines = hasTwoLines && lines !== undefined && lines.maxCount > 2
+  const { ref: paragraph, lineWidth, hasOverflowed } = useParagraphBox(text, hasTwoLines)
+  const lines = lineWidth === undefined ? undefined : planSentenceLines(sentence, lineWidth)
+  const exceedsTwoLines = hasTwoLines && (hasOverflowed || (lines?.maxCount ?? 0) > 2)
   const isSmall = exceedsTwoLines || text.length > MAX_SENTENCE_LENGTH
   const hasFormulas = useHasFormulas()
   const spokenText = sentenceToText(hasFormulas ? restoreFormulas(spoken) : spoken)
