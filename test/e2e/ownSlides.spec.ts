@@ -89,6 +89,8 @@ test('the zip file keeps the whole PDF, and a link only the shown pages', async 
   await open(page, '#/teach')
   await importWithoutSolutions(page)
   const zip = await download(page, () => editor.save(page).click())
+  // An earlier test may have left its own link in the clipboard.
+  await page.evaluate(() => navigator.clipboard.writeText(''))
   await editor.shareLink(page).click()
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#/lecture/~')
   const link = await page.evaluate(() => navigator.clipboard.readText())

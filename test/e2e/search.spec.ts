@@ -1,7 +1,7 @@
 import { common } from './locators/common.ts'
 import { search } from './locators/search.ts'
 import { expectNoViolations } from './support/accessibility.ts'
-import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, openAsUser, test } from './support/fixtures.ts'
 
 test.use({ viewport: { width: 1366, height: 768 } })
 
@@ -30,7 +30,7 @@ test('a question opens the screen with the sentence that matched', async ({ page
 })
 
 test('a lecturer shows a result, and returns to the lecture with one press', async ({ page }) => {
-  await open(page, '#/lecture-1/screen/every-pair-of-quorums')
+  await openAsUser(page, '#/lecture-1/screen/every-pair-of-quorums')
   await enterPresenterMode(page)
   const [url, headline] = [page.url(), await common.narration(page).textContent()]
   for (const [query, kind] of [
