@@ -1,4 +1,4 @@
-// What the page shows about a finished run, as plain data that a worker can send.
+// The analysis of a finished run, as plain data that a worker can send to the page.
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
 import { type Conclusion, concludeRun } from '../story/concludeRun.ts'
 import type { AnyProtocol, FinishedRun, SuggestedChange } from '../story/labStory.ts'

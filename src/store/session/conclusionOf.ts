@@ -50,7 +50,7 @@ export const outcomeTableOf = (opened: LoadedRun): OutcomeTableContent => outcom
 
 const openings = new WeakMap<OutcomeReport, Sentence | undefined>()
 
-/** Returns the text that stands for the conclusion while its causes are tested, unless the conclusion is complete. */
+/** Returns the text that replaces the conclusion while its causes are tested, unless the conclusion is complete. */
 export function openingOfConclusion(opened: LoadedRun): Sentence | undefined {
   const open = () => formatConclusionOpening(opened.protocol, untestedRunOf(opened), askedMeasureOf(opened))
   return analysisOf(opened) ? undefined : getOrCompute(openings, outcomeReportOf(opened), open)
