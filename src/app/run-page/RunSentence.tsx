@@ -22,7 +22,7 @@ interface RunSentenceProps extends Pick<RunPage, 'hasActivity'> {
   readonly children: ReactNode
 }
 
-/** The box of the sentence. If the user sees a conclusion before its cause, the box reserves space for that cause. */
+/** The box of the sentence. A conclusion that appears before its cause gets a smaller font, to leave space for it. */
 export function RunSentence({ hasActivity, topicLine, children }: RunSentenceProps) {
   const narrated = useNarratedRun()
   const isTesting = useCauseExperiments()

@@ -5,10 +5,7 @@ import { useTargetStep } from './atCursor.ts'
 export const isAtEndOfRun = ({ recording, cursor }: LoadedRun): boolean =>
   recording.complete && cursor > 0 && cursor === recording.length
 
-/**
- * Whether the animation of the last step has finished too. The summary and the outcome rearrange the figure, so they
- * wait for this.
- */
+/** Whether the animation of the last step has finished too. An outcome rearranges the figure, so it waits for this. */
 export const hasRunEnded = (opened: LoadedRun, targetStep: number | undefined): boolean =>
   targetStep === undefined && isAtEndOfRun(opened)
 
