@@ -139,9 +139,14 @@ function faultAt(frame, kind, target) {
     return node === undefined ? undefined : { do: kind, node }
   }
   if (kind === 'partition') {
-    const node = pick(frame.addresses)
-    const others = frame.addresses.filter((other) => other !== node)
-    return others.length === 0 ? undefined : { do: kind, groups: [[node], others] }
+    // Every third partition cuts off two nodes.
+    const side = frame.addresses.filter(
+      (node) =>
+        node === pick(frame.addresses) ||
+        (target % 3 === 0 && node === frame.addresses[(target / 3) % frame.addresses.length]),
+    )
+    const others = frame.addresses.filter((other) => !side.includes(other))
+    return others.length === 0 ? undefined : { do: kind, groups: [side, others] }
   }
   const message = pick(frame.inFlight)?.id
   return message === undefined ? undefined : { do: kind, message, ...(kind === 'delay' && { ms: 50 + target }) }
@@ -184,7 +189,7 @@ export function findFlawsOfExplanation({ conclusion, kind, keySteps, outcome, ru
     !/[.]$/.test(conclusion) && `no final period: ${conclusion}`,
     kind !== 'userCodeFailed' && countWords([conclusion]) > MAX_CONCLUSION_WORDS && `too long: ${conclusion}`,
     /No invariant was violated|^In this run/.test(conclusion) && `a tally: ${conclusion}`,
-    /no harm|not change the outcome|with or without|\b(?:Although|Despite|Without the)\b/.test(conclusion) &&
+    /no harm|but only because|with or without|\b(?:Although|Despite|Without the)\b/.test(conclusion) &&
       `a claim that belongs in the table: ${conclusion}`,
     outcome.every(({ isDetail }) => isDetail) && 'no values to compare',
     new Set(labels).size < labels.length && `repeated labels: ${labels}`,

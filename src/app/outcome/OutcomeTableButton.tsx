@@ -6,7 +6,7 @@ import styles from './OutcomeTable.module.css'
 import { OutcomeTable } from './OutcomeTable.tsx'
 import { TooLargeToRepeatNote } from './TooLargeToRepeatNote.tsx'
 
-export const COMPARISON_TITLE = 'The same run, without each change'
+export const COMPARISON_TITLE = 'The effect of each change'
 
 /** Opens the whole table of the outcome, for pages that have no space for it. */
 export function OutcomeTableButton({ opened, label }: { opened: LoadedRun; label?: string }) {

@@ -15,7 +15,7 @@ import { NodeStatusTable } from './statusTable.ts'
 import type { Microseconds } from './time.ts'
 import { TimerIndex } from './timerIndex.ts'
 import { RecentlyActiveNodeLog } from './touchedNodeLog.ts'
-import type { NodeStatus, RunningWorld, UserOperation } from './world.ts'
+import type { NodeStatus, RunningWorld, UserOperation, World } from './world.ts'
 
 /**
  * The core of the discrete-event simulator. It holds the nodes, the pending events, the virtual clock and the network.
@@ -177,6 +177,21 @@ export class EventLoop<S, M, T, C> implements RunningWorld<S>, KernelEffects<M, 
     if (adopt) {
       for (let i = 0; i < this.#states.length; i++) this.#states[i] = adopt(i, this.#states[i] as S)
     }
+  }
+
+  /**
+   * Fills an empty kernel with the nodes, the operations and the network partition of another run. The states are shared,
+   * so an observer must copy them before a handler changes them.
+   */
+  startFrom(world: World<S>): void {
+    this.now_us = world.now_us
+    this.config = world.config
+    for (const address of world.addresses) {
+      const index = this.addNode(address, world.state(address) as S)
+      this.statuses.set(index, world.status(address) as NodeStatus)
+    }
+    for (const operation of world.operations) this.#log.operations.push(operation)
+    if (world.networkPartition) this.network.partition(world.networkPartition)
   }
 
   /** Moves the clock forward, even past pending events. Those events then happen later than scheduled. */

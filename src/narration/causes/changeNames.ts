@@ -168,11 +168,29 @@ export function nameSettingsAsChange(
   paths: readonly string[],
 ): ChangeNames {
   if (hasEditedCode(protocol, scenario, reverted)) return { name: ['the changed code'], shortName: 'the changed code' }
-  const values = findEditedScenarioParameters(protocol, scenario, reverted).map(({ now }) => `“${now}”`)
-  const names = values.length > 0 ? values : paths.map((path) => `“${path.replace('config.', '')}”`)
+  const listValues = (one: Scenario, other: Scenario) => {
+    const described = findEditedScenarioParameters(protocol, one, other).map(({ now }) => now)
+    return described.length > 0 ? described : paths.flatMap((path) => formatPlainSetting(one, path) ?? [])
+  }
+  const values = listValues(scenario, reverted)
+  const names = (values.length > 0 ? values : paths.map((path) => path.replace('config.', ''))).map(
+    (one) => `“${one.replaceAll('“', '‘').replaceAll('”', '’')}”`,
+  )
   const noun = `${values.length > 0 ? '' : 'changed '}setting${names.length > 1 ? 's' : ''}`
   const name = `the ${noun} ${LIST_WITHOUT_SERIAL_COMMA.format(names)}`
-  if (paths.every((path) => path === 'without' || path === 'instead')) return { name: [name], shortName: 'the edit' }
-  const originals = findEditedScenarioParameters(protocol, reverted, scenario).map(({ now }) => now)
-  return { name: [name], shortName: name, originalSetting: LIST_WITHOUT_SERIAL_COMMA.format(originals) || undefined }
+  if (paths.every((path) => path === 'without' || path === 'instead') && values.length > 0) {
+    const lines = LIST_WITHOUT_SERIAL_COMMA.format(values.map((value) => value.replace(/^without /, '')))
+    const state = values.every((value) => value.startsWith('without ')) ? 'disabled' : 'edited'
+    const noun = `the ${state} line${values.length > 1 ? 's' : ''}`
+    return { name: [`${noun} ${lines}`], shortName: 'the edit' }
+  }
+  const originalSetting = LIST_WITHOUT_SERIAL_COMMA.format(listValues(reverted, scenario)) || undefined
+  return { name: [name], shortName: name, originalSetting }
+}
+
+/** Formats a number or a word that the lab does not describe, such as "retry_ms = 400". */
+function formatPlainSetting({ config }: Scenario, path: string): string | undefined {
+  const field = path.replace('config.', '')
+  const value = fieldsOf(config)[field]
+  return typeof value === 'number' || typeof value === 'boolean' ? `${field} = ${value}` : undefined
 }

@@ -2,6 +2,7 @@ import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { formatReading, type OutcomeValue } from '../story/outcome.ts'
 import type { OutcomeDifference, TestedRun } from './experiment.ts'
+import { isBeforeValue } from './findCauses.ts'
 
 /** A change and the values that it alters, as plain data. */
 export interface DescribedCause {
@@ -23,7 +24,9 @@ export function describeCauses({ experiments }: TestedRun): DescribedCause[] {
     const own = experiments
       .filter(({ changes }) => changes.includes(change))
       .sort((a, b) => a.changes.length - b.changes.length)
-      .flatMap(({ differences, explainedIds }) => differences.filter(({ id }) => explainedIds.has(id)))
+      .flatMap(({ differences, explainedIds }) =>
+        differences.filter(({ id, value }) => explainedIds.has(id) && isBeforeValue(change, value)),
+      )
     const differences = Array.from(Map.groupBy(own, ({ id }) => id).values(), ([first]) => {
       const { label, value, without } = first as OutcomeDifference
       return { measure: label, value: formatOrNull(value), without: formatOrNull(without) }

@@ -13,6 +13,8 @@ export interface OutcomeDifference {
 export interface CauseExperiment {
   /** One change, or several changes that are each enough for the values in `explainedIds`. */
   readonly changes: readonly [RunChange, ...RunChange[]]
+  /** The later faults that cannot happen without `changes`, such as the loss of a message that is no longer sent. */
+  readonly alsoRemoved: readonly RunChange[]
   readonly repeated: FinishedRun
   /** The values that differ, the most important first. */
   readonly differences: readonly OutcomeDifference[]
@@ -28,4 +30,6 @@ export interface TestedRun {
   readonly outcome: readonly StoryValue[]
   /** The user's changes come first. Empty until the experiments have ended, and for a run that is too large to repeat. */
   readonly experiments: readonly CauseExperiment[]
+  /** The user's changes, and the values that differ without all of them. Undefined if that run was not simulated. */
+  readonly withoutUser?: { readonly changes: readonly RunChange[]; readonly differences: readonly OutcomeDifference[] }
 }

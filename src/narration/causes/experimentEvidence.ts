@@ -1,11 +1,14 @@
 // Finds the mechanism of a cause: the events of a run that do not happen in the same way without the change.
+
+import { min } from 'd3-array'
 import type { Fact } from '../../engine/kernel/fact.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { isRoutineStep, type MessageRecord, type Step } from '../../engine/record/step.ts'
+import { isRoutineStep, type Step } from '../../engine/record/step.ts'
 import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
 import { addToCount } from '../../engine/text/collections.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
-import type { Cause, FinishedRun, ReportedFact } from '../story/labStory.ts'
+import { narrateStepAsText } from '../stepSentence.ts'
+import type { AnyProtocol, Cause, FinishedRun, ReportedFact, RunEvent } from '../story/labStory.ts'
 
 /** Describes what happens in a step, without the times and message numbers that any change shifts. */
 function summarizeStep(step: Step): string {
@@ -58,13 +61,32 @@ export function listAffectedFacts<State, Config, F extends Fact, Kind extends F[
   return run.facts(kind)?.filter(({ step }) => affected.has(step)) ?? []
 }
 
-/** Returns the messages that are lost only with the change, each with the step that loses it. */
-export function listMessagesLostByChange<State>(
-  run: Pick<FinishedRun<State>, 'recording'>,
-  cause: Parameters<typeof listAffectedSteps<State>>[1],
-): { readonly message: MessageRecord; readonly step: Step<State> }[] {
-  return listAffectedSteps(run, cause).flatMap((step) => {
-    const message = step.lost === undefined ? undefined : run.recording.message(step.messageId ?? -1)
-    return message ? [{ message, step }] : []
-  })
+/** Any change shifts the times a little, so only a larger share of the elapsed time makes an event earlier or later. */
+const MIN_RELATIVE_SHIFT = 0.05
+
+/**
+ * Whether a repetition lacks an event of the run, or has it at a very different time if the event is about its time. Two
+ * steps are the same event if the page describes them in the same words, and if they lose the same messages.
+ */
+export function isEventMissing(protocol: AnyProtocol, run: FinishedRun, event: RunEvent, other: FinishedRun): boolean {
+  const step = run.recording.step(event.step)
+  if (step === undefined) return false
+  const describe = (recording: Recording, one: Step) =>
+    narrateStepAsText(one, protocol) + one.sent.filter((id) => recording.message(id)?.endStep === one.index).length
+  // Describing a step runs its handler again, so the cheap fields are compared first.
+  const isSimilar = (one: Step) =>
+    one.kind === step.kind &&
+    one.node === step.node &&
+    one.from === step.from &&
+    one.milestone?.kind === step.milestone?.kind &&
+    isRoutineStep(one) === isRoutineStep(step) &&
+    kindOfHandlerInput(one.input) === kindOfHandlerInput(step.input)
+  const description = describe(run.recording, step)
+  const [own = [], counterparts = []] = [run, other].map(({ recording }) =>
+    recording.steps.filter((one) => isSimilar(one) && describe(recording, one) === description),
+  )
+  const shift_us = min(counterparts, ({ time_us }) => Math.abs(time_us - step.time_us)) ?? Infinity
+  return counterparts.length < own.length
+    ? shift_us > 0
+    : event.isAboutTime === true && shift_us > MIN_RELATIVE_SHIFT * step.time_us
 }

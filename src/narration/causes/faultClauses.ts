@@ -1,17 +1,13 @@
-// The only words in which a conclusion names a fault.
-import type { MessageId } from '../../engine/kernel/instruction.ts'
-import { isRoutineStep, type MessageRecord } from '../../engine/record/step.ts'
+// Words for the changes that an experiment has shown to be causes.
+import type { Address } from '../../engine/kernel/role.ts'
+import { hasOverlappingGroups } from '../../engine/network/partition.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { isAction } from '../../engine/run/commonActions.ts'
-import { kindOfHandlerInput } from '../../engine/run/stableNamesOfSteps.ts'
-import { appendToGroup, distinctItems } from '../../engine/text/collections.ts'
+import { appendToGroup, ascendingBy, withoutItems } from '../../engine/text/collections.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
 import { joinSentences, say } from '../sentence.ts'
 import { nodeNounPhrase } from '../stepSentence.ts'
 import type { AnyProtocol, Cause, FinishedRun } from '../story/labStory.ts'
 import { nameActionTarget, nameKindOfMessage } from './changeNames.ts'
-import { listMessagesLostByChange } from './experimentEvidence.ts'
-import { doesChangeHitMessage } from './faultTargets.ts'
 
 /** The predicates for one target and for several, and the plural noun for many targets. */
 const PREDICATES: Readonly<Record<string, readonly [one: string, several: string, noun: string]>> = {
@@ -27,6 +23,9 @@ const PREDICATES: Readonly<Record<string, readonly [one: string, several: string
   slow: ['ran slowly', 'ran slowly', 'nodes'],
   stall: ['replied slowly', 'replied slowly', 'nodes'],
   pause: ['paused', 'paused', 'nodes'],
+  stabilize: ['ran stabilize()', 'ran stabilize()', 'nodes'],
+  join: ['joined', 'joined', 'nodes'],
+  leave: ['left', 'left', 'nodes'],
   removeAgent: ['was removed', 'were removed', 'agents'],
 }
 
@@ -40,12 +39,11 @@ const FIXED_CLAUSES: Readonly<Record<string, string>> = {
 const LAST_VERBS: readonly string[] = ['recover', 'partition', 'heal']
 
 const MAX_NAMED_TARGETS = 3
+const MAX_NAMED_GROUP = 4
 
 interface FaultContext {
   readonly protocol: AnyProtocol
   readonly run: FinishedRun
-  /** The lost message that the story holds responsible, if any. */
-  readonly lostMessage: MessageId | undefined
   /** Whether to count several targets instead of naming them, and to omit the details of messages and partitions. */
   readonly isBrief: boolean
   /** Whether each of the changes alone leads to the same value. */
@@ -60,24 +58,28 @@ const verbOfCause = ({ change: { action } }: Cause): string =>
 export function describeFaults(context: FaultContext, causes: readonly Cause[]): Sentence {
   const byVerb = new Map<string, Cause[]>()
   for (const cause of causes) appendToGroup(byVerb, verbOfCause(cause), cause)
-  const clauses = [...byVerb]
+  const described = [...byVerb]
     .sort(([a], [b]) => LAST_VERBS.indexOf(a) - LAST_VERBS.indexOf(b))
-    .map(([verb, group]) => describeFaultsOfVerb(context, verb, group))
-  const reason = clauses.every((clause) => clause !== undefined)
-    ? joinSentences(clauses)
-    : say`of ${joinSentences(causes.map(({ change }) => change.name))}`
-  return say`because ${reason}${context.isEachEnough ? ` (${causes.length === 2 ? 'either' : 'each'} alone is enough)` : ''}`
+    .map(([verb, group]) => ({ group, clause: describeFaultsOfVerb(context, verb, group) }))
+  const clauses = described.flatMap(({ clause }) => (clause ? [clause] : []))
+  const names = described.flatMap(({ group, clause }) => (clause ? [] : group.map(({ change }) => change.name)))
+  const reasons = [
+    ...(clauses.length > 0 ? [say`because ${joinSentences(clauses)}`] : []),
+    ...(names.length > 0 ? [say`because of ${joinSentences(names)}`] : []),
+  ]
+  // Two equal partitions read as one cause.
+  const isEachEnough = context.isEachEnough && causes.some((cause) => verbOfCause(cause) !== 'partition')
+  return say`${joinSentences(reasons)}${isEachEnough ? ` (${causes.length === 2 ? 'either' : 'each'} alone is enough)` : ''}`
 }
 
 function describeFaultsOfVerb(context: FaultContext, verb: string, causes: readonly Cause[]): Sentence | undefined {
   const { protocol, run, isBrief } = context
   const maxTargets = isBrief ? 1 : MAX_NAMED_TARGETS
   if (verb === 'partition') {
-    const effects = withoutRepetitions(causes.map((cause) => describeEffectOfPartition(context, cause)))
-    const [first = [], second] = effects
-    if (isBrief || effects.length > 2)
-      return [`the network was partitioned${effects.length > 1 ? ` ${causes.length} times` : ''}`]
-    return second ? say`one network partition ${first} and another ${second}` : say`the network partition ${first}`
+    const [first = [], second] = withoutRepetitions(causes.map((cause) => describePartition(context, cause)))
+    return second || isBrief
+      ? [`the network was partitioned${causes.length > 1 ? ` ${causes.length} times` : ''}`]
+      : say`the network partition ${first}`
   }
   const [one, several, noun] = PREDICATES[verb] ?? []
   if (one === undefined) return verb in FIXED_CLAUSES ? [FIXED_CLAUSES[verb] as string] : undefined
@@ -86,48 +88,37 @@ function describeFaultsOfVerb(context: FaultContext, verb: string, causes: reado
       ({ change: { action, step } }) => (action && step && nameActionTarget(protocol, run, action, step)) || [],
     ),
   )
+  if (causes.some(({ change }) => change.action?.node === 'all')) return [`all nodes ${several}`]
   const count = noun === 'messages' ? causes.length : targets.length
   const kind = isBrief && count === 1 && nameKindOfMessage(protocol, run, causes[0]?.change.action)
   if (kind) return [`a message “${kind}” ${one}`]
   if (count === 1) return say`${targets[0] ?? ''} ${one}`
   return count > maxTargets || count > targets.length
     ? [`${count} ${noun} ${several}`]
-    : say`${joinSentences(targets)} ${several ?? ''}`
+    : say`${joinNames(targets)} ${several ?? ''}`
 }
+
+/** Writes "nodes 4 and 8" for "node 4 and node 8". */
+const joinNames = (names: readonly Sentence[]): Sentence =>
+  names.length > 1 && names.every(([noun]) => noun === 'node ')
+    ? say`nodes ${joinSentences(names.map((name) => name.slice(1)))}`
+    : joinSentences(names)
 
 const withoutRepetitions = (phrases: readonly Sentence[]): Sentence[] => [
   ...new Map(phrases.map((phrase) => [JSON.stringify(phrase), phrase])).values(),
 ]
 
-/** Names the nodes whose messages the partition has stopped, or else the node that it has isolated. */
-function describeEffectOfPartition({ protocol, run, lostMessage }: FaultContext, cause: Cause): Sentence {
+/** Describes a partition by its groups. */
+function describePartition({ protocol, run }: FaultContext, { change: { step } }: Cause): Sentence {
   const nameNode = protocol.story?.nameNode ?? nodeNounPhrase
-  const isHit = (record: MessageRecord | undefined): record is MessageRecord =>
-    record !== undefined && doesChangeHitMessage(run, cause.change, record)
-  const separate = ({ from, message }: MessageRecord) => {
-    const isAlike = (other: MessageRecord) =>
-      other.from === from && kindOfHandlerInput(other.message) === kindOfHandlerInput(message) && isHit(other)
-    const receivers = distinctItems(run.recording.messages.filter(isAlike).map(({ to }) => to))
-    const others =
-      receivers.length > MAX_NAMED_TARGETS
-        ? [`${receivers.length} nodes`]
-        : joinSentences(receivers.map((to) => nameNode(to)))
-    return say`separated ${nameNode(from)} from ${others}`
-  }
-  const { action } = cause.change
-  const groups = action && isAction(action, 'partition') ? action.groups : []
-  const isSingled = groups.length === 2 && groups.flat().length > 2
-  const [isolated] = (isSingled && groups.find((group) => group.length === 1)) || []
-  const named = run.recording.message(lostMessage ?? -1)
-  // A node that has joined after the partition is in no group, so it is cut off too.
-  const isOfOthers = isHit(named) && named.from !== isolated && named.to !== isolated
-  if (isolated !== undefined && !isOfOthers) return say`isolated ${nameNode(isolated)}`
-  if (isHit(named)) return separate(named)
-  const lost = listMessagesLostByChange(run, cause).filter(({ message }) => isHit(message))
-  const first = lost.find(({ step }) => !isRoutineStep(step)) ?? lost[0]
-  if (first) return separate(first.message)
-  const [side = []] = groups.toSorted((a, b) => a.length - b.length)
-  return groups.length === 2 && side.length <= MAX_NAMED_TARGETS
-    ? say`separated ${joinSentences(side.map((node) => nameNode(node)))} from the other side`
-    : ['split the nodes']
+  const { networkPartition: listed = [], addresses } = run.recording.frame(step?.index ?? 0)
+  const unlisted = withoutItems(addresses, listed.flat()).map((node) => [node])
+  const groups = [...listed, ...unlisted].sort(ascendingBy('length'))
+  if (hasOverlappingGroups(listed)) return [`split the nodes into ${groups.length} overlapping groups`]
+  const [smaller = [], larger = []] = groups
+  if (groups.length !== 2) return [`split the nodes into ${groups.length} groups`]
+  if (smaller.length > MAX_NAMED_GROUP) return [`split the nodes into groups of ${smaller.length} and ${larger.length}`]
+  const names = joinNames(smaller.map((node) => nameNode(node)))
+  if (larger.length === 1) return say`separated ${names} from ${nameNode(larger[0] as Address)}`
+  return smaller.length === 1 ? say`isolated ${names}` : say`separated ${names} from the other nodes`
 }

@@ -1,9 +1,12 @@
 // The only way from a value to a change that may be blamed for it.
+
 import { greatest } from 'd3-array'
-import type { Cause, FinishedRun, RunChange } from '../story/labStory.ts'
+import { distinctItems } from '../../engine/text/collections.ts'
+import { fieldsOf } from '../../engine/text/fields.ts'
+import type { Cause, FinishedRun, RunChange, StoryValue } from '../story/labStory.ts'
 import { formatReading, numberOfReading, type OutcomeValue } from '../story/outcome.ts'
 import type { OutcomeDifference, TestedRun } from './experiment.ts'
-import { isFault, isRecovery, isSlowdown } from './faultActions.ts'
+import { FAULT_ACTIONS, isFault, isRecovery, isSlowdown } from './faultActions.ts'
 
 /** Any change shifts the random latencies, so a smaller difference in time says nothing about the change. */
 const MIN_RELATIVE_TIME_DIFFERENCE = 0.05
@@ -16,7 +19,7 @@ function measureIncrease({ value, without }: ComparedValues): number {
   return now === undefined || other === undefined ? 0 : now - other
 }
 
-function isSubstantial({ value, without }: ComparedValues): boolean {
+export function isSubstantial({ value, without }: ComparedValues): boolean {
   if (value === undefined || without === undefined) return value?.isBad === true
   if (value.reading.type !== 'time' || without.reading.type !== 'time' || !value.isBad !== !without.isBad) return true
   const longer_us = Math.max(value.reading.time_us, without.reading.time_us)
@@ -27,8 +30,33 @@ function isSubstantial({ value, without }: ComparedValues): boolean {
 export const isDecisive = (compared: ComparedValues): boolean =>
   isSubstantial(compared) && !(compared.value?.isBad && compared.without?.isBad)
 
+/** A later change may have the same effect in a run without the real cause, but it came too late in this run. */
+export const isBeforeValue = ({ step }: RunChange, value: OutcomeValue | undefined): boolean =>
+  (step?.index ?? 0) <= (value?.settledStep ?? Infinity)
+
+/** Whether a success differs in a repetition because it happens later there, and so meets a fault that it escapes here. */
+function meetsLaterFault(
+  { recording, scenario }: FinishedRun,
+  repeated: FinishedRun,
+  { value, without }: ComparedValues,
+): boolean {
+  if (value?.settledStep === undefined || value.isBad || without === undefined) return false
+  const later = recording.steps
+    .slice(value.settledStep)
+    .flatMap(({ action = -1 }) => (FAULT_ACTIONS.has(scenario.actions[action]?.do ?? '') ? action : []))
+  return repeated.recording.steps
+    .slice(0, without.settledStep)
+    .some(({ action }) => action !== undefined && later.includes(repeated.idOfAction(action)))
+}
+
+/** Whether a value would be different without the user's changes, but with all faults of the lesson. */
+export function isAlteredByUser(tested: TestedRun, value: StoryValue): boolean {
+  const ofUser = tested.experiments.filter(({ changes }) => changes.every(({ isByUser }) => isByUser))
+  return findCauses(tested, value).some((cause) => ofUser.some(({ repeated }) => repeated === cause.repeated))
+}
+
 /** Returns the changes that have altered a value, the user's changes first. */
-export function findCauses({ experiments }: TestedRun, value: OutcomeValue): Cause[] {
+export function findCauses({ run, experiments }: TestedRun, value: StoryValue): Cause[] {
   const altersAlone = (change: RunChange) =>
     experiments.some(
       ({ changes, explainedIds }) => changes.length === 1 && changes[0] === change && explainedIds.has(value.id),
@@ -37,10 +65,16 @@ export function findCauses({ experiments }: TestedRun, value: OutcomeValue): Cau
     // If one of several changes alters the value alone, the others are not needed for that value.
     if (changes.length > 1 && changes.some(altersAlone)) return []
     const difference = explainedIds.has(value.id) ? differences.find(({ id }) => id === value.id) : undefined
-    if (difference === undefined || !isSubstantial(difference)) return []
-    return changes.map((change): Cause => ({ change, repeated, without: difference.without }))
+    if (difference === undefined || !isSubstantial(difference) || meetsLaterFault(run, repeated, difference)) return []
+    return changes
+      .filter((change) => isBeforeValue(change, value))
+      .map((change): Cause => ({ change, repeated, without: difference.without }))
   })
   if (!value.isBad) {
+    // Without a fault of the lesson, the user's request falls between other events of its script.
+    const isRequestInLesson =
+      run.builtIn && value.about === 'request' && run.changes.some(({ step }) => step.action === value.request)
+    if (isRequestInLesson && !altering.some(({ change }) => change.isByUser)) return []
     const isRemedy = ({ change, without }: Cause) => isRecovery(change) && without?.isBad === true
     // A state such as "only one node is left" needs all its faults, but a number is compared with the lesson's own.
     const needsAll = value.reading.type === 'text' && altering.some(({ change }) => change.isByUser && isFault(change))
@@ -51,32 +85,50 @@ export function findCauses({ experiments }: TestedRun, value: OutcomeValue): Cau
   // One fault can cause a failure, and another fault can decide whether it is a timeout or no result at all.
   const decidesKind = ({ change }: Cause) => value.reading.type === 'text' && change.isByUser && isFault(change)
   const needed = altering.filter((cause) => isDecisiveCause(cause) || decidesKind(cause))
-  if (altering.some(isDecisiveCause)) return preferWhere(needed, isOtherThanRecovery)
+  // A recovery is named only if nothing else that the user did is to blame.
+  const hasOtherCauseOfUser = needed.some((cause) => cause.change.isByUser && isOtherThanRecovery(cause))
+  const isNamed = (cause: Cause) => isOtherThanRecovery(cause) || (cause.change.isByUser && !hasOtherCauseOfUser)
+  if (altering.some(isDecisiveCause)) return preferWhere(needed, isNamed)
   // A recovery that makes a failure smaller is not its cause.
   return keepSameDirection(value, altering.filter(isOtherThanRecovery))
 }
 
 /**
- * Returns the faults and recoveries that a sentence names. It omits those that only keep a request or a job running until
- * another fault strikes: a slowdown without which the run ends first, and everything before the crash of the
- * requesting node.
+ * Returns the causes that a sentence names. It omits those that only keep a request or a job running until a fault
+ * strikes: a slowdown, a setting or a lesson's fault without which it ends first, and everything before the crash of the requesting node.
  */
-export function selectNamedFaults({ recording }: FinishedRun, value: OutcomeValue, causes: readonly Cause[]): Cause[] {
+export function selectNamedCauses(
+  { recording, scenario }: FinishedRun,
+  value: StoryValue,
+  causes: readonly Cause[],
+): Cause[] {
   const faults = causes.filter(({ change }) => isFault(change) || isRecovery(change))
-  const requester = recording.steps.find(({ action }) => action !== undefined && action === value.request)
+  const { client, from } = fieldsOf(scenario.actions[value.request ?? -1])
+  const requester =
+    recording.steps.find(({ action }) => action !== undefined && action === value.request)?.node ?? client ?? from
   const crashesRequester = ({ change: { step }, repeated }: Cause) =>
     step?.kind === 'crash' &&
-    step.node === requester?.node &&
+    step.node === requester &&
     faults.every((other) => other.change.step === step || other.repeated !== repeated)
-  const onlyProlongs = ({ change, repeated }: Cause) =>
-    isSlowdown(change) && faults.some((other) => isAfterEnd(other.change, repeated))
-  return preferWhere(preferWhere(faults, crashesRequester), (cause) => !onlyProlongs(cause))
+  const mayOnlyProlong = ({ change }: Cause) =>
+    isSlowdown(change) || (value.about === 'request' && value.isBad && !(isFault(change) && change.isByUser))
+  const onlyProlongs = (cause: Cause) =>
+    mayOnlyProlong(cause) && faults.some(({ change }) => comesTooLate(change, cause))
+  // A read changes no data, so it can only have shifted other events in time.
+  const isRead = ({ change }: Cause) => ['get', 'read', 'lookup'].includes(change.action?.do ?? '')
+  return preferWhere(preferWhere([...causes], crashesRequester), (cause) => !onlyProlongs(cause) && !isRead(cause))
 }
 
-/** A repetition schedules a fault by its time alone if the run would otherwise end before that fault. */
-const isAfterEnd = ({ action, actionIndex }: RunChange, repeated: FinishedRun): boolean =>
-  action?.at_step !== undefined &&
-  repeated.scenario.actions.some(({ at_step }, i) => repeated.idOfAction(i) === actionIndex && at_step === undefined)
+/** Whether a fault follows the value's event in a repetition, or follows the step at which that run would have ended. */
+function comesTooLate({ action, actionIndex }: RunChange, { repeated, without }: Cause): boolean {
+  const isSame = (index: number | undefined) => index !== undefined && repeated.idOfAction(index) === actionIndex
+  const step = repeated.recording.steps.find((one) => isSame(one.action))
+  // A repetition schedules a fault by its time alone if the run would otherwise end before that fault.
+  const isAfterEnd =
+    action?.at_step !== undefined &&
+    repeated.scenario.actions.some(({ at_step }, i) => isSame(i) && at_step === undefined)
+  return isAfterEnd || (step?.index ?? 0) > (without?.settledStep ?? Infinity)
+}
 
 /** A user's fault and a lesson's fault that are each enough share a repetition, so both are kept. */
 const preferCausesOfUser = (causes: Cause[]): Cause[] =>
@@ -110,4 +162,15 @@ export function formatInsteadOf(causes: readonly Cause<unknown>[]): string {
   if (!isOneNumber || numberOfReading(without.reading) === 0) return ''
   const { reading } = without
   return ` instead of ${formatReading(reading.type === 'count' ? { ...reading, total: undefined } : reading)}`
+}
+
+/** Returns "only " if a count would be higher without a cause. Otherwise "because node 8 crashed" would follow a gain. */
+export const formatOnlyIfLower = (count: number, causes: readonly Cause<unknown>[]): string =>
+  causes.some(({ without }) => without && Number(numberOfReading(without.reading)) > count) ? 'only ' : ''
+
+/** Returns a phrase such as " instead of v1", if a read returns one other value without the causes. */
+export function formatOtherResult(causes: readonly Cause<unknown>[]): string {
+  const [other, second] = distinctItems(causes.map(({ without }) => without && formatReading(without.reading)))
+  const value = second === undefined ? /^Returns (.*?)(?: \(stale\))?$/.exec(other ?? '')?.[1] : undefined
+  return value === undefined ? '' : ` instead of ${value}`
 }

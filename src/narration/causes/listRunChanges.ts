@@ -31,11 +31,21 @@ export function listRunChanges(protocol: AnyProtocol, run: FinishedRun): RunChan
   ]
 }
 
+const listWorkloadPaths = ({ story }: AnyProtocol): string[] =>
+  (story?.workloadSettings ?? []).map((field) => `config.${field}`)
+
+/** Whether the user has changed the work itself, which no experiment removes. */
+export const hasChangedWorkload = (
+  protocol: AnyProtocol,
+  { scenario, originalScenario = scenario, changes }: FinishedRun,
+): boolean =>
+  listChangedSettings(scenario, originalScenario).some((path) => listWorkloadPaths(protocol).includes(path)) ||
+  changes.some(({ action }) => protocol.story?.workloadActions?.includes(action.do))
+
 function listSettingChanges(protocol: AnyProtocol, run: FinishedRun): RunChange[] {
   const { scenario, originalScenario } = run
-  const workload = (protocol.story?.workloadSettings ?? []).map((field) => `config.${field}`)
   const changed = originalScenario ? listChangedSettings(scenario, originalScenario) : []
-  const paths = changed.filter((path) => !workload.includes(path))
+  const paths = changed.filter((path) => !listWorkloadPaths(protocol).includes(path))
   const toChange = (settings: readonly string[]): RunChange[] => {
     const reverted = withoutSettings(protocol, run, settings)
     return reverted

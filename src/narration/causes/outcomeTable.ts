@@ -53,7 +53,10 @@ export function buildOutcomeTable(
     if (isTold && change.isByUser) return 0
     return change.isByUser && !isRecovery(change) ? 1 : isTold ? 2 : 3
   }
-  const ordered = experiments.toSorted((a, b) => rankColumn(a) - rankColumn(b))
+  // A run that lacks more than its change is shown only as the evidence for the conclusion, and its title names all.
+  const isShown = ({ alsoRemoved, explainedIds }: CauseExperiment) =>
+    alsoRemoved.length === 0 || toldIds.some((id) => explainedIds.has(id))
+  const ordered = experiments.filter(isShown).sort((a, b) => rankColumn(a) - rankColumn(b))
   const differences = ordered.map(({ differences }) => new Map(differences.map((one) => [one.id, one])))
   const values = new Map(outcome.map((value) => [value.id, value]))
   const labels = new Map([...outcome, ...ordered.flatMap((one) => one.differences)].map(({ id, label }) => [id, label]))
@@ -65,9 +68,9 @@ export function buildOutcomeTable(
     if (column >= 0 && column < OUTCOME_TABLE_PREVIEW.columns) return 1
     if (value?.isBad || (value && !value.isDetail)) return 2
     // A run that ends early lacks many details of the other runs, and they are all fine.
-    const isShown = (other: OutcomeDifference | undefined) =>
+    const hasRow = (other: OutcomeDifference | undefined) =>
       other && (isComparable(other) || value || !other.without?.isDetail)
-    return differences.some((all) => isShown(all.get(id))) ? 3 : undefined
+    return differences.some((all) => hasRow(all.get(id))) ? 3 : undefined
   }
   const rows = [...labels]
     .flatMap(([id, label]) => {
@@ -87,11 +90,14 @@ export function buildOutcomeTable(
         cells: differences.map((all) => (all.has(id) ? formatCell(all.get(id)?.without) : undefined)),
       }
     })
-  const columns = ordered.map(({ changes, repeated }) => ({
-    title: formatColumnTitle(changes),
-    fullTitle: `Without ${LIST_WITHOUT_SERIAL_COMMA.format(changes.map(({ name }) => sentenceToText(name)))}`,
-    scenario: repeated.scenario,
-  }))
+  const columns = ordered.map(({ changes, alsoRemoved, repeated }) => {
+    const removed = [...changes, ...alsoRemoved]
+    return {
+      title: formatColumnTitle(removed),
+      fullTitle: `Without ${LIST_WITHOUT_SERIAL_COMMA.format(removed.map(({ name }) => sentenceToText(name)))}`,
+      scenario: repeated.scenario,
+    }
+  })
   return { columns, rows }
 }
 

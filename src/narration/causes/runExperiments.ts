@@ -1,11 +1,12 @@
 import { Recorder } from '../../engine/record/recorder.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
+import { idsOfItems } from '../../engine/text/collections.ts'
 import { createFinishedRun } from '../story/finishedRun.ts'
 import type { AnyProtocol, FinishedRun, RunChange } from '../story/labStory.ts'
 import { areSameValue, type OutcomeValue } from '../story/outcome.ts'
 import type { CauseExperiment, OutcomeDifference, TestedRun } from './experiment.ts'
 import { isFault, isRecovery } from './faultActions.ts'
-import { isDecisive } from './findCauses.ts'
+import { isDecisive, isSubstantial } from './findCauses.ts'
 import { listRunChanges } from './listRunChanges.ts'
 import { measureOutcome, withoutExperiments } from './measureOutcome.ts'
 import { type ReducedScenario, removeChanges, type Simulating } from './removeChanges.ts'
@@ -16,7 +17,7 @@ const EXPERIMENT_LIMITS = { changes: 12, nodes: 1_024, steps: 20_000, totalSteps
 /** Only the most important values are worth the search for changes that are each enough. */
 const MAX_SEARCHES_PER_GROUP = 3
 
-type Repetition = Pick<CauseExperiment, 'repeated' | 'differences'>
+type Repetition = Pick<CauseExperiment, 'repeated' | 'differences' | 'alsoRemoved'>
 type Repeat = (changes: readonly RunChange[]) => Simulating<Repetition | undefined>
 
 /** Returns the run with its experiments. The page uses `testCausesOfRun` instead, which can pause. */
@@ -39,33 +40,58 @@ export function* testCausesOfRun(protocol: AnyProtocol, untested: TestedRun): Si
   const testing = testChanges(createRepeat(protocol, untested, changes), untested, changes)
   for (let count = 0; count < totalSteps; count++) {
     const { done, value } = testing.next()
-    if (done) return { ...untested, experiments: value }
+    if (done) return value
     yield
   }
   return undefined
 }
 
-function* testChanges(repeat: Repeat, { outcome }: TestedRun, changes: RunChange[]): Simulating<CauseExperiment[]> {
+function* testChanges(repeat: Repeat, untested: TestedRun, changes: RunChange[]): Simulating<TestedRun> {
   const singles: CauseExperiment[] = []
-  for (const change of changes) {
-    const repetition = yield* repeat([change])
-    if (repetition === undefined) continue
-    // A request is not the cause of its own result, so it counts only if it alters another value.
-    const isOwnResult = (value: OutcomeValue | undefined) => change.action && value?.request === change.actionIndex
-    const others = repetition.differences.filter(({ value }) => !isOwnResult(value))
-    if (others.length === 0 && outcome.some(isOwnResult)) continue
-    singles.push({ ...repetition, changes: [change], explainedIds: new Set(others.map(({ id }) => id)) })
-  }
-  const explained = new Set(singles.flatMap(({ differences }) => differences.filter(isDecisive).map(({ id }) => id)))
-  const unexplained = new Set(outcome.map(({ id }) => id).filter((id) => !explained.has(id)))
+  for (const change of changes) singles.push(...(yield* testSingleChange(repeat, untested, change)))
   const joint: CauseExperiment[] = []
-  for (const group of [changes.filter(isFault), changes.filter(isRecovery), changes.filter(({ settings }) => settings)])
-    if (group.length > 1) joint.push(...(yield* findSufficientChanges(repeat, group, unexplained)))
+  const listUnexplained = (experiments: readonly CauseExperiment[]) => {
+    const explained = experiments.flatMap(({ differences, explainedIds }) =>
+      differences.filter((one) => explainedIds.has(one.id) && isDecisive(one)),
+    )
+    return new Set(idsOfItems(untested.outcome)).difference(new Set(idsOfItems(explained)))
+  }
+  const ofUser = changes.filter(({ isByUser }) => isByUser)
+  const isOnlyOfUser = (experiment: CauseExperiment) => experiment.changes.every(({ isByUser }) => isByUser)
+  // The user's changes have their own search, because a value that needs a fault of the lesson may need them too.
+  for (const group of listGroupsOfChanges(ofUser))
+    joint.push(...(yield* findSufficientChanges(repeat, group, listUnexplained(singles.filter(isOnlyOfUser)))))
+  for (const group of listGroupsOfChanges(changes).filter((one) => one.some(({ isByUser }) => !isByUser)))
+    joint.push(...(yield* findSufficientChanges(repeat, group, listUnexplained([...singles, ...joint]))))
   // Changes that have an effect only together share their column.
   const isReplaced = ({ changes: [change], differences }: CauseExperiment) =>
     differences.length === 0 && joint.some((experiment) => experiment.changes.includes(change))
-  const isOfUser = (experiment: CauseExperiment) => Number(experiment.changes.some(({ isByUser }) => isByUser))
-  return [...singles.filter((single) => !isReplaced(single)), ...joint].sort((a, b) => isOfUser(b) - isOfUser(a))
+  const rank = (experiment: CauseExperiment) => (experiment.changes.some(({ isByUser }) => isByUser) ? 0 : 1)
+  const experiments = [...singles.filter((single) => !isReplaced(single)), ...joint].sort((a, b) => rank(a) - rank(b))
+  const original = ofUser.length > 0 ? yield* repeat(ofUser) : undefined
+  return { ...untested, experiments, withoutUser: original && { changes: ofUser, differences: original.differences } }
+}
+
+const listGroupsOfChanges = (changes: readonly RunChange[]): RunChange[][] =>
+  [changes.filter(isFault), changes.filter(isRecovery), changes.filter(({ settings }) => settings)].filter(
+    (group) => group.length > 1,
+  )
+
+function* testSingleChange(repeat: Repeat, { outcome }: TestedRun, change: RunChange): Simulating<CauseExperiment[]> {
+  const repetition = yield* repeat([change])
+  if (repetition === undefined) return []
+  // A request is not the cause of its own result, so it counts only if it alters another value.
+  const isOwnResult = (value: OutcomeValue | undefined) => change.action && value?.request === change.actionIndex
+  const explainedIds = new Set(idsOfItems(repetition.differences.filter(({ value }) => !isOwnResult(value))))
+  const { alsoRemoved } = repetition
+  if (alsoRemoved.length > 0) {
+    // This repetition lacks other faults too, so the change is blamed only for values that those faults leave alone.
+    const others = yield* repeat(alsoRemoved)
+    if (others === undefined) return []
+    for (const { id } of others.differences.filter(isSubstantial)) explainedIds.delete(id)
+  }
+  const isPointless = explainedIds.size === 0 && (alsoRemoved.length > 0 || outcome.some(isOwnResult))
+  return isPointless ? [] : [{ ...repetition, changes: [change], explainedIds }]
 }
 
 /**
@@ -110,13 +136,23 @@ function createRepeat(protocol: AnyProtocol, { run, outcome }: TestedRun, all: r
     const key = changes.map((change) => all.indexOf(change)).join()
     if (!repetitions.has(key)) {
       const repeated = yield* repeatWithout(protocol, run, changes)
+      const others = all.filter((change) => !changes.includes(change))
       repetitions.set(
         key,
-        repeated && { repeated, differences: listDifferences(outcome, measureOutcome(protocol, repeated)) },
+        repeated && {
+          repeated,
+          differences: listDifferences(outcome, measureOutcome(protocol, repeated)),
+          alsoRemoved: listFaultsWithoutStep(repeated, others),
+        },
       )
     }
     return repetitions.get(key)
   }
+}
+
+function listFaultsWithoutStep({ recording, idOfAction }: FinishedRun, changes: readonly RunChange[]): RunChange[] {
+  const executed = new Set(recording.steps.flatMap(({ action }) => (action === undefined ? [] : idOfAction(action))))
+  return changes.filter((change) => isFault(change) && !executed.has(change.actionIndex ?? -1))
 }
 
 /** Returns undefined if the other run is invalid, too long, or fails in the user's code. */

@@ -13,12 +13,17 @@ import { mesosAllocationSentences } from './allocationSentences.ts'
 import { mesosFrameworkSentences } from './frameworkSentences.ts'
 import { describeLeadingMasterCrash, mesosMembershipSentences } from './membershipSentences.ts'
 import { mesosTimelineMarks } from './milestones.ts'
+import { describeMesosParameters } from './parameters.ts'
 import { masterAsSentenceSubject } from './phrases.ts'
 import { mesosStory } from './story/story.ts'
 import { diagnoseStuckMesosTasks } from './stuck.ts'
 import { labelMesosMessage } from './taskLabels.ts'
 
-const labeledProtocol = { ...mesosProtocol, label: labelMesosMessage }
+const labeledProtocol = {
+  ...mesosProtocol,
+  display: { ...mesosProtocol.display, parameters: describeMesosParameters },
+  label: labelMesosMessage,
+}
 
 export const narratedMesosProtocol = withNarration(labeledProtocol, {
   facts: createFactNarration<MesosFact>(

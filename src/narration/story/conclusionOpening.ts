@@ -4,8 +4,9 @@ import type { TestedRun } from '../causes/experiment.ts'
 import { FAULT_ACTIONS } from '../causes/faultActions.ts'
 import { measureOutcome } from '../causes/measureOutcome.ts'
 import { say, wrongValueInSentence } from '../sentence.ts'
-import { findAnswer, listTellableValues } from './concludeRun.ts'
-import type { AnyProtocol, FinishedRun, StoryValue } from './labStory.ts'
+import { findAnswer, listTellableValues, rankOfValue, sortByImportance, type TellableValue } from './chooseValues.ts'
+import type { AnyProtocol, FinishedRun } from './labStory.ts'
+import { areSameValue } from './outcome.ts'
 
 /** The original of a longer run would take too long to record. */
 const MAX_STEPS_FOR_COMPARISON = 2000
@@ -31,14 +32,20 @@ export function formatConclusionOpening(
   return explanation && !explanation.written ? say`${wrongValueInSentence(explanation.outcome)}…` : []
 }
 
-/** A failure that the user has caused comes before one that the lesson already had. */
+/** A failure comes first if the user has caused it, and if no more important value differs from the original run. */
 function findLeadingFailure(
   protocol: AnyProtocol,
   run: FinishedRun,
-  values: readonly StoryValue[],
-): StoryValue | undefined {
-  if (!isChanged(run)) return values.find(({ isBad }) => isBad)
-  const [first] = values
-  const original = first?.isBad && run.recording.length <= MAX_STEPS_FOR_COMPARISON ? run.original : undefined
-  return original && findById(measureOutcome(protocol, original), first?.id)?.isBad === false ? first : undefined
+  values: readonly TellableValue[],
+): TellableValue | undefined {
+  const ordered = sortByImportance(values)
+  const first = ordered.find(({ isBad }) => isBad)
+  if (first === undefined || !isChanged(run)) return first
+  const original =
+    run.changes.length <= 1 && run.recording.length <= MAX_STEPS_FOR_COMPARISON ? run.original : undefined
+  if (original === undefined) return undefined
+  const before = measureOutcome(protocol, original)
+  const isAhead = (value: TellableValue) =>
+    rankOfValue(value) < rankOfValue(first) && !areSameValue(value, findById(before, value.id))
+  return findById(before, first.id)?.isBad === false && !ordered.some(isAhead) ? first : undefined
 }

@@ -2,6 +2,7 @@ import type { Fact } from '../../engine/kernel/fact.ts'
 import { Recorder } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { isRoutineStep } from '../../engine/record/step.ts'
+import { tryActions } from '../../engine/run/tryActions.ts'
 import {
   actionsBeforeStep,
   omitEndOfScript,
@@ -33,6 +34,7 @@ export function createFinishedRun(
   const before = findOriginalScenario(protocol, scenario, builtIn && withSameOmissions(builtIn, scenario))
   const isFromBlank = isBlankScenarioName(scenario.basedOn)
   const originalScenario = isFromBlank ? undefined : before
+  const end = recording.frame(recording.length)
   let factsByKind: Map<string, ReportedFact<Fact>[]> | undefined
   const facts = (kind: string) => {
     if (recording.timelinePositionOf(recording.length) > MAX_STEPS_WITH_FACTS) return undefined
@@ -42,7 +44,7 @@ export function createFinishedRun(
   return {
     scenario,
     recording,
-    end: recording.frame(recording.length),
+    end,
     changes: before === undefined ? [] : findUserChanges(scenario, before, recording),
     builtIn,
     originalScenario,
@@ -53,6 +55,7 @@ export function createFinishedRun(
       return original && hasOtherNodes && hasEditedCode(protocol, scenario, original.scenario) ? undefined : original
     },
     idOfAction: (index) => actionIds[index] ?? index,
+    tryActions: (actions) => tryActions(protocol, scenario, end, actions),
     facts: facts as FinishedRun['facts'],
   }
 }

@@ -12,8 +12,9 @@ import { doesChangeHitMessage } from '../causes/faultTargets.ts'
 import { formatInsteadOf } from '../causes/findCauses.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 import { nodeNounPhrase } from '../stepSentence.ts'
-import type { Cause, FinishedRun, SuggestedChange } from './labStory.ts'
+import type { Cause, FinishedRun, RunEvent, SuggestedChange } from './labStory.ts'
 import { formatOutcomeTime } from './outcome.ts'
+import { eventAt } from './storyParts.ts'
 
 const TIMEOUT_FACTS = /^(timedOut|pipelineTimedOut|fetchTimedOut|fetchRetried|taskResent|fetchFailed)$/
 /** No task waits for these messages. */
@@ -90,17 +91,17 @@ function findRepetitionOfMessage(
  *
  * @param isOnlyCause whether the conclusion names no other fault, so that “that message” is clear.
  */
-export function explainWaitOfJob(run: FinishedRun, cause: Cause, isOnlyCause = true): Sentence | undefined {
+export function explainWaitOfJob(run: FinishedRun, cause: Cause, isOnlyCause = true): RunEvent[] {
   const end = findJobEnd(run)
   const other = findJobEnd(cause.repeated)
-  if (!end || !other || end.time_us <= other.time_us) return undefined
+  if (!end || !other || end.time_us <= other.time_us) return []
   const held = run.recording.messages.find(
     (record) =>
       record.sentStep < end.index &&
       !UNAWAITED_MESSAGES.test((record.message as { kind: string }).kind) &&
       doesChangeHitMessage(run, cause.change, record),
   )
-  if (held === undefined) return undefined
+  if (held === undefined) return []
   const [from, to] = [jobNodeInSentence(held.from), jobNodeInSentence(held.to)]
   const isNamed = isOnlyCause && cause.change.step?.messageId === held.id
   const message = isNamed ? ['that message'] : say`a message from ${from} to ${to}`
@@ -112,23 +113,28 @@ export function explainWaitOfJob(run: FinishedRun, cause: Cause, isOnlyCause = t
   if (share < 0.5 || share > 2 || (held.from === held.to && !isNamed)) return explainTimeoutsOfJob(run, cause)
   const wait = formatOutcomeTime(wait_us)
   return isLate
-    ? say`the job had to wait ${wait} longer for ${message}`
-    : say`${message} was repeated only after ${wait}`
+    ? eventAt(held.endStep, say`the job had to wait ${wait} longer for ${message}`, true)
+    : eventAt(repetition?.sentStep, say`${message} was repeated only after ${wait}`, true)
 }
 
 /** Describes the timeouts before the end of the job that the run without the change lacks. */
-export function explainTimeoutsOfJob(run: FinishedRun, cause: Cause): Sentence | undefined {
+export function explainTimeoutsOfJob(run: FinishedRun, cause: Cause): RunEvent[] {
   const end = findJobEnd(run)?.index ?? 0
   const timeouts = listAffectedSteps(run, cause)
     .filter(({ kind, index }) => kind === 'timer' && index < end)
-    .flatMap(({ node, facts }) => facts.flatMap((fact) => (TIMEOUT_FACTS.test(fact.kind) ? { node, fact } : [])))
+    .flatMap(({ node, index, facts }) =>
+      facts.flatMap((fact) => (TIMEOUT_FACTS.test(fact.kind) ? { node, index, fact } : [])),
+    )
   const [first] = timeouts
-  if (!first?.node) return undefined
+  if (!first?.node) return []
   const { waitingFor, next, worker, source } = fieldsOf(first.fact)
   const peer = (waitingFor ?? next ?? worker ?? source) as Address | undefined
   const silence = peer === undefined || peer === first.node ? '' : say` from ${jobNodeInSentence(peer)}`
   const others = timeouts.length > 1 ? ` (the first of ${timeouts.length})` : ''
-  return say`${nodeNounPhrase(first.node)} got no reply${silence} and waited for a timeout${others}`
+  return eventAt(
+    first.index,
+    say`${nodeNounPhrase(first.node)} got no reply${silence} and waited for a timeout${others}`,
+  )
 }
 
 /** @param measure the value that says whether the job has finished. */

@@ -1,6 +1,7 @@
 import type { Fact } from '../../engine/kernel/fact.ts'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
+import type { UserOperation } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
@@ -33,6 +34,8 @@ export interface FinishedRun<
   readonly original: FinishedRun<State, Config, F, Action> | undefined
   /** Returns a number that identifies an action in this run and in its repetitions, which lack some actions. */
   idOfAction(actionIndex: number): number
+  /** Tries requests with the protocol, in a copy of the final state. See `tryActions`. */
+  tryActions<Input extends ScenarioAction>(actions: readonly Input[]): (UserOperation | undefined)[] | undefined
   /**
    * Returns the facts of one kind, in order, without those of routine steps. Finding facts runs the handlers again, so
    * the result is undefined for a very long run. Use the milestones and the final state then.
@@ -80,28 +83,48 @@ export interface StoryValue<Run = FinishedRun> extends OutcomeValue {
    * @param causes the changes that have altered this value. Empty if there are none, or if the run was not repeated.
    */
   explain?(causes: readonly Cause<Run>[]): ValueExplanation
-  /** Set if the explanation is about one action and names it. The conclusion then blames no earlier change. */
+  /** Set if the explanation names the action or the settings that it is about. The conclusion then blames no change. */
   readonly namesItsCause?: boolean
+  /** Set if the user's own code has written the explanation, which then opens every conclusion. */
+  readonly isAlwaysFirst?: boolean
+  /**
+   * Decides the order in a conclusion: the result of a request, then lost or unreadable data, then stuck work. Values
+   * without this field describe the structure or a time, and come last.
+   */
+  readonly about?: 'request' | 'data' | 'stuckWork' | undefined
+}
+
+/** An event of a run, in words. */
+export interface RunEvent {
+  readonly step: number
+  /** A clause such as "the namenode marked w5 dead". */
+  readonly says: Sentence
+  /** Set if the clause gives the time of the event. It then also explains a run that has the event at another time. */
+  readonly isAboutTime?: boolean | undefined
 }
 
 /**
- * A story never names a crash, a partition or another fault here. `concludeRun` adds the faults that have altered the
- * value, and writes "`outcome`, because `faults`. `Mechanism`." Without faults, it writes "`outcome`, because `mechanism`."
+ * A story never names a crash, a partition or another change here, and never writes "because". `concludeRun` writes
+ * "`outcome`, because `changes`. `Mechanism`." with the changes that have altered the value.
  */
 export interface ValueExplanation extends Pick<StoryStep, 'show' | 'subjects'> {
   /** Names the kind of ending, such as `ringBroken`. Tests compare it with the run's result. */
   readonly kind: string
+  /** The kind of another explanation after which this one would say nothing new. */
+  readonly redundantAfter?: string | undefined
   /** States the value, such as "The job fails". */
   readonly outcome: string
-  /** A clause about the protocol's events in this run, such as "node 44 got no reply and has no other successor". */
-  readonly mechanism?: Sentence | undefined
-  /** The user's own complete text. It replaces every wording that lacks the mechanism, and has no limit on its words. */
+  /** The events that may have led to the value. The conclusion states the first that the run without a cause lacks. */
+  readonly mechanisms?: readonly RunEvent[] | undefined
+  /** A clause about what this run shows. No experiment tests it, so it is stated only if no change is blamed. */
+  readonly detail?: Sentence | undefined
+  /** A complete text, such as one that the user's own code has written. It has no limit on its words, and keeps its `detail`. */
   readonly written?: Sentence | undefined
   /** Whether the user takes the run's steps one by one. The last step then keeps its own sentence. */
   readonly awaitsUser?: boolean
   /** Set if the outcome is about a request that the last step no longer shows. The figure then shows this step. */
   readonly moment?: { readonly step: number; readonly subject: string } | undefined
-  /** The lost message that led to the outcome. The last figure draws it again, and a partition is described by it. */
+  /** The lost message that led to the outcome. The last figure draws it again. */
   readonly lostMessage?: MessageId | undefined
 }
 

@@ -26,6 +26,8 @@ export interface OutcomeValue {
   readonly isDetail?: boolean | undefined
   /** If the value is a result of a request, the index of that action in the scenario. */
   readonly request?: number | undefined
+  /** If the value reports an event, such as a reply or an election, its step. No later change can be its cause. */
+  readonly settledStep?: number | undefined
   /** The nodes in the figure that show the value. */
   readonly evidence?: readonly Address[] | undefined
   /** A caption for the evidence of a failure. */

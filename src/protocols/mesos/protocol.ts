@@ -5,10 +5,8 @@ import { isCommonAction } from '../../engine/run/commonActions.ts'
 import type { LabProtocol } from '../../engine/run/protocol.ts'
 import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { OwnAction } from '../../engine/scenario/scenario.ts'
-import { descendingBy, distinctItems } from '../../engine/text/collections.ts'
-import { formatCount } from '../../engine/text/plural.ts'
+import { descendingBy } from '../../engine/text/collections.ts'
 import { mesosAgentRole } from './agentRole.ts'
-import { ALLOCATION_MODULES } from './allocator/modules.ts'
 import type { MesosFact, MesosRole } from './facts.ts'
 import { mesosFieldLabels } from './fieldLabels.ts'
 import { createFrameworkRole } from './framework/role.ts'
@@ -28,7 +26,7 @@ import { mesosModelCheckSpec } from './modelCheckSpec.ts'
 import { mesosMutationFlagsOf } from './mutations.ts'
 import { checkMesosPreconditions, type MesosFrameworkAction } from './preconditions.ts'
 import { mesosHasPendingWork } from './progress.ts'
-import { formatResourcesInWords, sumOfferedResourcesByAgent } from './resources.ts'
+import { sumOfferedResourcesByAgent } from './resources.ts'
 import { buildMesosResult } from './result.ts'
 import type { MesosAction, MesosConfig, MesosScenario } from './scenario/config.ts'
 import { mesosScenarioFormat } from './scenario/format.ts'
@@ -39,45 +37,12 @@ import {
   createFrameworkState,
   secondsToMicrosecondsOrNull,
   toAgentSpec,
-  toAgentSpecs,
   toFrameworkSpec,
   toMesosTaskSpecs,
   toRoleQuota,
 } from './scenario/specs.ts'
 import { findTaskRunningOnAgent, type MesosNodeState } from './state.ts'
 import { type MesosWorld, mesosNodesWithRole } from './world.ts'
-
-const POLICIES = {
-  greedy: 'scheduling greedily',
-  delay: 'using delay scheduling',
-  manual: 'scheduled manually',
-} as const
-
-/** Returns a short description of each cluster setting that the user can change. */
-function describeMesosParameters({ config }: MesosScenario): Record<string, string> {
-  const { agents, frameworks, allocator, registration, allocation_interval_s, quota = [] } = config
-  return {
-    agents: formatCount(toAgentSpecs(agents).length, 'agent'),
-    resources: `agents with ${distinctItems(toAgentSpecs(agents).map(formatResourcesInWords)).join(' or ')}`,
-    frameworks: formatCount(frameworks.length, 'framework'),
-    allocator: `allocation by ${ALLOCATION_MODULES[allocator].title}`,
-    registration: registration === 'together' ? 'frameworks registering together' : 'frameworks registering in order',
-    interval: `offers every ${allocation_interval_s} s`,
-    ...Object.fromEntries(frameworks.map(({ name, policy }) => [`frameworks/${name}`, `${name} ${POLICIES[policy]}`])),
-    ...Object.fromEntries(
-      frameworks.map(({ name, tasks }) => [
-        `frameworks/${name}/sizes`,
-        `${name} with ${tasks.length > 0 ? `tasks of ${distinctItems(tasks.map(formatResourcesInWords)).join(' or ')}` : 'no tasks'}`,
-      ]),
-    ),
-    ...Object.fromEntries(
-      quota.map(({ role, cpus = 0, mem_gb = 0 }) => [
-        `quota ${role}`,
-        `${formatResourcesInWords({ cpus, mem_gb })} reserved for ${role}`,
-      ]),
-    ),
-  }
-}
 
 export type MesosProtocol = LabProtocol<MesosNodeState, MesosMessage, MesosTimer, MesosCommand, MesosScenario>
 
@@ -135,7 +100,7 @@ export const mesosProtocol: MesosProtocol = {
   },
   progress: { hasUnfinishedWork: mesosHasPendingWork },
   checking: { monitors: createMesosInvariantMonitors, modelCheckSpec: mesosModelCheckSpec },
-  display: { fieldLabels: mesosFieldLabels, parameters: describeMesosParameters },
+  display: { fieldLabels: mesosFieldLabels },
   tableFields: ['tasks', 'started'],
 }
 

@@ -137,7 +137,11 @@ test('the stack shows the word that the sentence quotes', { tags: ['slow'] }, ()
 })
 
 test.each([
-  ['tiers-hedged', { hedge_ms: 10 }, /8 extra reads instead of 1.*not arrived after 10 ms/],
+  [
+    'tiers-hedged',
+    { hedge_ms: 10 },
+    /^The web servers send 8 extra reads instead of 1, because of the setting “hedging after 10 ms”\.$/,
+  ],
   ['raft-pre-vote', { preVote: false }, /higher term of S3 made leader S1 step down/],
 ])('the outcome of %s with %o names the setting’s effect', (name, config, cause) => {
   expect(openKeyStep(name, -1, { config }).claim).toMatch(cause)

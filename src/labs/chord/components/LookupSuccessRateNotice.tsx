@@ -1,11 +1,13 @@
 import { formatWithSeparators } from '../../../engine/text/plural.ts'
-import type { ChordLookupStatistics } from '../../../protocols/chord/checks/lookupStatistics.ts'
+import {
+  type ChordLookupStatistics,
+  formatLookupSuccessRate,
+} from '../../../protocols/chord/checks/lookupStatistics.ts'
 import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import { type ChordSettings, chordSettingsOf } from '../../../protocols/chord/settings.ts'
-import { clamp } from '../../../scene/graphics/geometry.ts'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
 import { getLookupStatistics } from '../model/lookupStatistics.ts'
-import { formatRingCount, formatRingMembers } from '../model/ringCycles.ts'
+import { formatRingCount, formatRingMembers, hasChordRingGap } from '../model/ringCycles.ts'
 import { countNodesWithStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import styles from './LookupSuccessRateNotice.module.css'
@@ -29,13 +31,15 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
   const members = frame.addresses.length - countNodesWithStatus(frame, 'stopped')
   const found = reach?.found ?? 0
   const settings = chordSettingsOf(scenario)
+  const hasGap = broken && hasChordRingGap(frame)
+  const isRingBypassed = hasGap && found === 1
   return (
     <p className={styles.note} data-found={found.toFixed(4)} data-down={`${down}/${members}`}>
       <span>
         {formatWithSeparators(down)} of {formatWithSeparators(members)} nodes down
         {broken ? (
           <>
-            : <b className={styles.broken}>{formatRingCount(frame)}</b>{' '}
+            : <b className={styles.broken}>{hasGap ? 'the ring is broken' : formatRingCount(frame)}</b>{' '}
             <span className={styles.members}>{formatRingMembers(frame)}</span>
           </>
         ) : (
@@ -52,10 +56,13 @@ export function LookupSuccessRateNotice({ frame, scenario, broken = false }: Loo
           )
         )}
       </span>
-      <span title={`${describeHowLookupsWereSampled(reach)} (${describeChordRoutingSettings(settings)})`}>
-        <b>{formatLookupSuccessRate(found)}</b> of lookups would reach the owner
-        {frame.networkPartition && ' without the partition'}
-      </span>
+      {reach && (
+        <span title={`${describeHowLookupsWereSampled(reach)} (${describeChordRoutingSettings(settings)})`}>
+          {!reach.complete && 'About '}
+          <b>{formatLookupSuccessRate(found)}</b> of lookups would {isRingBypassed && 'still '}reach the owner
+          {isRingBypassed && ', because fingers lead past the gap'}
+        </span>
+      )}
     </p>
   )
 }
@@ -84,14 +91,4 @@ export function describeHowLookupsWereSampled(reach: Pick<ChordLookupStatistics,
   return reach?.complete
     ? 'Measured by simulating a lookup of every key from every live node'
     : 'Measured by simulating a sample of lookups from the live nodes'
-}
-
-/**
- * Formats a fraction as a percentage, such as "97.3%". Only exactly 0 and 1 give 0% and 100%, so 0.9999 becomes
- * "99.9%".
- */
-export function formatLookupSuccessRate(share: number): string {
-  if (share === 1) return '100%'
-  const percent = clamp(100 * share, share === 0 ? 0 : 0.1, 99.9)
-  return `${percent.toFixed(1)}%`
 }

@@ -31,3 +31,9 @@ export function isRingBroken(frame: ChordFrame): boolean {
   const { members, cycles } = analyzeChordRing(frame)
   return members.length > 0 && cycles.length !== 1
 }
+
+/** Whether the successor lists of several live nodes form no ring. */
+export function hasChordRingGap(frame: ChordFrame): boolean {
+  const { members, cycles } = analyzeChordRing(frame)
+  return members.length > 1 && cycles.length === 0
+}

@@ -1,6 +1,5 @@
 import type { Fact } from '../../../engine/kernel/fact.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { analyzeChordRing, type ChordRingAnalysis } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordAction, ChordConfig } from '../../../protocols/chord/config.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
@@ -37,25 +36,4 @@ export function surveyChordRun(run: FinishedChordRun, rules: DhtStoryRules): Cho
   const unfinished = new Set(joins.filter(isUnfinished).map(({ node }) => node as DhtId))
   const gaps = members.filter((id) => best.get(id) === null && !(cycles.length > 0 && unfinished.has(id)))
   return { ...analysis, run, rules, joins, lastChange: listMembershipChanges(run).at(-1), unfinished, gaps }
-}
-
-/** The effect of each line of pseudocode that the user can disable or replace. */
-const EFFECTS_OF_EDITS = {
-  'stabilize.if': 'the edited stabilize() lets a node choose itself as its successor',
-  'stabilize.adopt': 'the edited stabilize() never adopts a closer successor',
-  'stabilize.notify': 'the edited stabilize() never notifies the successor',
-  'notify.if': 'the edited notify() never replaces an existing predecessor',
-  'notify.transfer': 'the edited notify() transfers no keys to a new predecessor',
-  'check.nil': 'the edited check_predecessor() keeps a dead predecessor',
-  'left.successor': 'the edited on_leave() keeps a successor that has left',
-  'rectify.query': 'the edited rectify() never checks whether the predecessor is alive',
-}
-
-/** Returns the effect of the first of these lines that the user has edited. */
-export function describeEditedChordLine(
-  { scenario: { without = [], instead = {} } }: FinishedChordRun,
-  ...lines: (keyof typeof EFFECTS_OF_EDITS)[]
-): Sentence | undefined {
-  const edited = lines.find((line) => without.includes(line) || line in instead)
-  return edited && [EFFECTS_OF_EDITS[edited]]
 }

@@ -68,14 +68,11 @@ function suggestBreakingRing({ end }: FinishedChordRun): SuggestedChange<never> 
 
 function rulesOf(run: FinishedChordRun): DhtStoryRules {
   const { scenario } = run
-  const { waits, mode, routing: defaultRouting } = chordSettingsOf(scenario)
-  const verb = mode === 'iterative' ? 'refers the asking node' : 'forwards it'
+  const { waits } = chordSettingsOf(scenario)
   return {
     guarantees: [
       {
         setting: 'successors',
-        owner: 'node',
-        noun: 'successor',
         failure: 'break the ring',
         kindOfCrashes: 'adjacent',
         provoke: () => suggestBreakingRing(run),
@@ -84,10 +81,6 @@ function rulesOf(run: FinishedChordRun): DhtStoryRules {
     ],
     formatMessage: (message) => formatChordMessageLabel(message as ChordMessage),
     findOwner: (frame, key) => findKeyOwner(key, liveDhtNodes(frame)),
-    describeRouting: (routing = defaultRouting) =>
-      routing === 'finger'
-        ? `each node ${verb} to the finger that most closely precedes the key`
-        : `each node ${verb} only to its successor`,
     routingStateMeasure: 'pointers',
     withoutRetry: waits ? undefined : 'basic Chord does not retry',
   }
@@ -122,7 +115,10 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
     ...invariants.map((invariant) => ({
       ...invariant,
       explain: invariant.isBad
-        ? () => ({ kind: 'invariant', outcome: `${invariant.label} was violated during the run` })
+        ? () => ({
+            kind: 'invariant',
+            outcome: `The ${invariant.label.replace('Invariant', 'invariant')} was violated during the run`,
+          })
         : undefined,
     })),
   ]

@@ -4,13 +4,11 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../../dht/sentences.ts'
 import type { DhtValue } from '../../dht/story/dhtRun.ts'
 import { explainFailedDhtJoin } from '../../dht/story/joinValues.ts'
-import { formatDhtKeyList } from '../../dht/story/keyValues.ts'
 import { say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { textReading } from '../../story/outcome.ts'
 import type { ChordRunSurvey } from './chordRun.ts'
-import { isRingBuiltByUser } from './lastAction.ts'
-import { findChordHandover } from './storageValues.ts'
+import { describeChordHandover } from './storageValues.ts'
 import { explainMissingChordNotify, explainSkippedChordNode } from './wrongPointers.ts'
 
 export function measureChordJoins(survey: ChordRunSurvey): DhtValue[] {
@@ -22,6 +20,7 @@ export function measureChordJoins(survey: ChordRunSurvey): DhtValue[] {
   const values = joins.map((join) => ({
     id: `join:${join.node}`,
     label: `Node ${join.node}`,
+    about: 'stuckWork' as const,
     request: join.action,
     isDetail: join.node !== featured,
     evidence: [join.node as DhtId],
@@ -45,11 +44,15 @@ function measureJoin(survey: ChordRunSurvey, join: Step, isReachable: boolean): 
     note: { title: `Node ${id} has not joined`, text },
   }
   if (successor === null && run.end.status(id) !== 'stopped')
-    return { ...notJoined, explain: (causes) => explainFailedDhtJoin(run, rules, join, causes) }
+    return {
+      ...notJoined,
+      reading: textReading('Has found no successor'),
+      explain: (causes) => explainFailedDhtJoin(run, rules, join, causes),
+    }
   const outcome = `Node ${id} has not finished joining`
   if (!states.has(id))
     return unfinished.has(id) && successor !== null
-      ? { reading: textReading('Unfinished'), explain: () => ({ kind: 'joinAbandoned', outcome }) }
+      ? { reading: textReading('Gone before it joined'), explain: () => ({ kind: 'joinAbandoned', outcome }) }
       : { reading: textReading('Joined'), isDetail: true, evidence: [] }
   if (unfinished.has(id))
     return { ...notJoined, explain: () => ({ kind: 'nodeSkipped', outcome, ...explainSkippedChordNode(survey, id) }) }
@@ -58,7 +61,7 @@ function measureJoin(survey: ChordRunSurvey, join: Step, isReachable: boolean): 
     return { reading: textReading('Unreachable'), isBad: true, note: { title: `Node ${id} is unreachable`, text } }
   if (predecessor === null && members.length > 1)
     return {
-      reading: textReading('No predecessor'),
+      reading: textReading('Has no predecessor'),
       isBad: true,
       explain: () => ({
         kind: 'predecessorWrong',
@@ -72,18 +75,12 @@ function measureJoin(survey: ChordRunSurvey, join: Step, isReachable: boolean): 
 function explainCompletedJoin(survey: ChordRunSurvey, join: Step): ValueExplanation {
   const id = join.node as DhtId
   const { predecessor, successor } = survey.states.get(id) ?? {}
-  const handover = findChordHandover(survey, join)
-  const keys = handover && formatDhtKeyList(handover.keys).toLowerCase()
+  const handover = describeChordHandover(survey, join)
   const neighbors = distinctItems([predecessor, successor] as DhtId[])
-  const outcome = `Node ${id} has joined${handover ? `, and ${keys} moved from node ${handover.from} to node ${id}` : ''}`
-  const link = say`linked ${node(id)} to ${nodes(neighbors)}`
   return {
     kind: 'nodeJoined',
-    outcome,
-    // The user has added the node, so a "because" would give the wrong reason for its join.
-    ...(isRingBuiltByUser(survey.run)
-      ? { written: say`${outcome}. Stabilization has ${link}.` }
-      : { mechanism: say`stabilization ${link}` }),
+    outcome: `Node ${id} has joined${handover ? `, and ${handover.text}` : ''}`,
+    detail: say`stabilization has linked ${node(id)} to ${nodes(neighbors)}`,
     // After an automatic repair, the new node has a finger table that is worth showing.
     ...(!survey.run.scenario.config.autoRepair && { show: { fingers: false } }),
   }

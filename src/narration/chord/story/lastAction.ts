@@ -5,8 +5,10 @@ import { isMessageAction } from '../../../engine/run/commonActions.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
+import { FAULT_ACTIONS } from '../../causes/faultActions.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../../dht/sentences.ts'
 import type { DhtValue } from '../../dht/story/dhtRun.ts'
+import { isAnsweredByReplica } from '../../dht/story/explainRequest.ts'
 import { listDhtRequests } from '../../dht/story/requests.ts'
 import { keyInSentence, say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
@@ -18,17 +20,24 @@ import { measureOutdatedChordPointers } from './ringValues.ts'
 export const isRingBuiltByUser = ({ scenario, changes, originalScenario }: FinishedChordRun): boolean =>
   scenario.config.autoRepair === true || (changes.length > 0 && originalScenario === undefined)
 
-/** A fault on a message only alters the result of the action before it. */
-function findLastActionIndex({ changes, scenario }: FinishedChordRun): number {
-  return changes.findLast(({ action }) => !isMessageAction(action))?.step.action ?? scenario.actions.length - 1
+/** A fault on a message, or a fault during a request, only alters the result of the action before it. */
+function findLastActionIndex(run: FinishedChordRun): number {
+  const last = run.changes.findLast(({ action }) => !isMessageAction(action))
+  if (last === undefined) return run.scenario.actions.length - 1
+  const { action, step } = last
+  const interrupted = listDhtRequests(run).findLast(
+    ({ start, endStep }) => start && start.index < step.index && step.index < endStep,
+  )
+  return (FAULT_ACTIONS.has(action.do) ? interrupted?.actionIndex : undefined) ?? (step.action as number)
 }
 
 /** Returns undefined unless the lookup went smoothly. Otherwise its own value says what went wrong. */
-function explainLookup(run: FinishedChordRun, index: number): ValueExplanation | undefined {
-  const operation = listDhtRequests(run).find(({ actionIndex }) => actionIndex === index)?.operation
-  if (operation === undefined) return undefined
-  const { from, key, owner, hops, ok, timeouts } = toCheckedDhtLookup(operation)
-  if (!ok || owner === null || hops === null || timeouts) return undefined
+function explainLookup({ run, rules }: ChordRunSurvey, index: number): ValueExplanation | undefined {
+  const request = listDhtRequests(run).find(({ actionIndex }) => actionIndex === index)
+  if (request?.operation === undefined) return undefined
+  const { from, key, owner, hops, ok, timeouts } = toCheckedDhtLookup(request.operation)
+  if (!ok || owner === null || hops === null || timeouts || isAnsweredByReplica(run, rules, request, owner))
+    return undefined
   const start = say`A lookup from ${node(from)} finds key ${keyInSentence(key)}`
   const says =
     hops === 0 ? say`${start} at ${node(owner)} itself` : say`${start} at ${node(owner)} in ${formatHopCount(hops)}`
@@ -38,12 +47,12 @@ function explainLookup(run: FinishedChordRun, index: number): ValueExplanation |
 /** Explains how a ring with correct pointers has dealt with a node that came or went. */
 function explainMembership(
   { states, members }: ChordRunSurvey,
-  { kind, outcome, mechanism }: ValueExplanation,
+  { kind, outcome, mechanisms }: ValueExplanation,
   id: DhtId,
 ): ValueExplanation {
   const state = states.get(id)
   if (members.length <= 1) return { kind, outcome }
-  if (state === undefined) return { kind, outcome: `${outcome} without node ${id}`, mechanism }
+  if (state === undefined) return { kind, outcome: `${outcome} without node ${id}`, mechanisms }
   const neighbors = distinctItems([state.predecessor, state.successor] as DhtId[])
   return { kind, outcome: `Node ${id} is in the ring again, beside ${sentenceToText(nodes(neighbors))}` }
 }
@@ -66,12 +75,16 @@ export function measureLastChordAction(survey: ChordRunSurvey, ring: DhtValue): 
   if (action === undefined || !isRingBuiltByUser(run)) return []
   // No earlier action can alter this reading, so none is blamed for the result of the last action.
   const describe = (reading: string, explanation: ValueExplanation | undefined): DhtValue[] => {
-    const value = { id: `lastAction:${run.idOfAction(index)}`, label: 'Last action', reading: textReading(reading) }
+    const value = {
+      id: `lastAction:${run.idOfAction(index)}`,
+      label: 'Your last action',
+      reading: textReading(reading),
+    }
     return explanation ? [{ ...value, request: index, isDetail: true, explain: () => explanation }] : []
   }
   switch (action.do) {
     case 'lookup':
-      return describe(`Lookup from node ${action.from}`, explainLookup(run, index))
+      return describe(`Lookup from node ${action.from}`, explainLookup(survey, index))
     case 'crash':
     case 'leave':
     case 'recover': {

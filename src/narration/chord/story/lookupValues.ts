@@ -1,9 +1,9 @@
 // The values about lookups that only Chord has.
+
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { appendToGroup, distinctItems } from '../../../engine/text/collections.ts'
-import { measureChordLookups } from '../../../protocols/chord/checks/lookupStatistics.ts'
+import { formatLookupSuccessRate, measureChordLookups } from '../../../protocols/chord/checks/lookupStatistics.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
@@ -19,7 +19,9 @@ import {
 import { listDhtTimeouts } from '../../dht/story/durationValue.ts'
 import { listDhtRequests } from '../../dht/story/requests.ts'
 import { say } from '../../sentence.ts'
-import { countReading, textReading } from '../../story/outcome.ts'
+import type { RunEvent } from '../../story/labStory.ts'
+import { countReading, formatReading, textReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import type { ChordRunSurvey, FinishedChordRun } from './chordRun.ts'
 
 /** Measures the finger table of each live node for which an action has started fix_fingers(). */
@@ -39,21 +41,17 @@ export function measureChordFingers({ run, rules }: ChordRunSurvey): DhtValue[] 
         label: `Fingers of node ${id}`,
         reading: countReading(count, bits),
         isBad: count < bits,
+        about: 'stuckWork',
         request: start.action,
         explain(causes) {
           const loss = chooseDhtLoss(run, rules, findLossesCausedBy(run, start), causes)
-          const method = say`it looked up the first node at or after ${id} + 1, ${id} + 2, ${id} + 4 and so on`
           return count < bits
             ? {
                 kind: 'fingersMissing',
                 outcome: `Node ${id} has only ${count} of its ${bits} fingers`,
-                mechanism: loss && describeMissedDhtMessage(run, rules, loss, causes),
+                mechanisms: describeMissedDhtMessage(run, rules, loss, causes),
               }
-            : {
-                kind: 'fingersBuilt',
-                outcome: `Node ${id} has all ${bits} fingers`,
-                mechanism: loss ? undefined : method,
-              }
+            : { kind: 'fingersBuilt', outcome: `Node ${id} has all ${bits} fingers` }
         },
       }
     })
@@ -74,6 +72,7 @@ export function measureSecondChordAnswers(run: FinishedChordRun): DhtValue[] {
       label: `Extra answers to the ${name}`,
       reading: other === undefined ? countReading(Math.max(0, steps.length - 1)) : textReading(other),
       isBad: other !== undefined,
+      about: other === undefined ? undefined : ('request' as const),
       isDetail: true,
       request: actionIndex,
     }
@@ -82,32 +81,56 @@ export function measureSecondChordAnswers(run: FinishedChordRun): DhtValue[] {
       other === undefined
         ? `The ${name} is answered ${steps.length === 2 ? 'twice' : `${steps.length} times`}`
         : `The ${name} returns “${first}”, but a later answer says “${other}”`
-    return { ...value, explain: () => ({ kind: 'secondAnswer', outcome, mechanism: describeFork(run, steps) }) }
+    return { ...value, explain: () => ({ kind: 'secondAnswer', outcome, mechanisms: describeFork(run, steps) }) }
   })
 }
 
 /** Finds a place at which the paths to several answers have split. */
-function describeFork(run: FinishedChordRun, answers: readonly Step[]): Sentence | undefined {
+function describeFork(run: FinishedChordRun, answers: readonly Step[]): RunEvent[] {
   const steps = distinctItems(answers.flatMap(({ index }) => findDhtStepsLeadingTo(run, index)))
   // The step that set the timer has also sent a request that led to an answer.
   const timeout = listDhtTimeouts(steps).find(({ step, to }) =>
     steps.some((other) => other.causedBy === step.causedBy && other.node === to),
   )
-  if (timeout) return say`${node(timeout.from)} timed out on the live ${node(timeout.to)} and also asked another node`
   const copy = steps.find(({ messageId }) => run.recording.message(messageId ?? -1)?.copyOf !== undefined)
-  return copy && say`${node(copy.node as DhtId)} received the same message twice and handled both copies`
+  return [
+    ...eventAt(
+      timeout?.step.index,
+      timeout && say`${node(timeout.from)} timed out on the live ${node(timeout.to)} and also asked another node`,
+    ),
+    ...eventAt(
+      copy?.index,
+      copy && say`${node(copy.node as DhtId)} received the same message twice and handled both copies`,
+    ),
+  ]
 }
 
-/** After a mass failure, a few requests say little about the ring. */
+/** In a larger ring, the share of lookups is worth its time only after a mass failure. */
+const MAX_NODES_FOR_SUCCESS_RATE = 64
+
+/** A few requests say little about the other keys and nodes. */
 export function measureChordSuccessRate({ scenario, builtIn, end }: FinishedChordRun): DhtValue[] {
-  if (![scenario, builtIn].some((one) => one?.actions.some((action) => action.do === 'failPart'))) return []
-  const percent = `${Math.round(100 * (measureChordLookups(end, chordSettingsOf(scenario))?.found ?? 0))}%`
+  const hasMassFailure = [scenario, builtIn].some((one) => one?.actions.some((action) => action.do === 'failPart'))
+  const isMeasured = hasMassFailure || end.addresses.length <= MAX_NODES_FOR_SUCCESS_RATE
+  const statistics = isMeasured ? measureChordLookups(end, chordSettingsOf(scenario)) : undefined
+  if (statistics === undefined) return []
+  const share = `${statistics.complete ? '' : 'About '}${formatLookupSuccessRate(statistics.found)}`
   return [
     {
       id: 'successRate',
-      label: 'Successful lookups',
-      reading: textReading(percent),
-      explain: () => ({ kind: 'successRate', outcome: `About ${percent} of all possible lookups would now succeed` }),
+      label: 'Lookups that would reach the owner',
+      reading: textReading(share),
+      isDetail: !hasMassFailure,
+      explain([cause, ...others]) {
+        const before =
+          others.length === 0 && cause?.without
+            ? ` instead of ${formatReading(cause.without.reading).toLowerCase()}`
+            : ''
+        return {
+          kind: 'successRate',
+          outcome: `Of all possible lookups, ${share.toLowerCase()}${before} would now reach the owner`,
+        }
+      },
     },
   ]
 }

@@ -1,4 +1,5 @@
 // The outcome of any protocol: its own result, its invariants, how the run ends, and the fields of its nodes.
+
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatProtocolValue } from '../../../protocols/custom/formatValue.ts'
@@ -13,6 +14,7 @@ import { countWords } from '../../story/concludeRun.ts'
 import { parseKeyStepHeadline } from '../../story/keyStepClaims.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { formatOutcomeTime, formatReading, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { explainWhichLimitEndedRun } from '../stoppedRun.ts'
 import { measureOwnResult } from './ownConclusion.ts'
 import {
@@ -30,7 +32,7 @@ import {
 } from './stateClauses.ts'
 
 /** Leaves space for the outcome and a short fault. */
-const MAX_MECHANISM_WORDS = 26
+const MAX_DETAIL_WORDS = 26
 
 export function measureCustomOutcome(run: FinishedCustomRun): CustomValue[] {
   // A counterexample expects its property to be violated, and is about that one.
@@ -52,14 +54,21 @@ export function measureCustomOutcome(run: FinishedCustomRun): CustomValue[] {
   return [result, ...(result.explain ? others.map((value) => ({ ...value, explain: undefined })) : others)]
 }
 
-function explainWithMarkup(run: FinishedCustomRun, kind: string, outcome: string, clause = ''): ValueExplanation {
+function explainWithMarkup(
+  run: FinishedCustomRun,
+  kind: string,
+  outcome: string,
+  clause = '',
+  step?: number,
+): ValueExplanation {
   const { nodes } = readCustomRunHistory(run)
-  return { kind, outcome, mechanism: clause ? parseKeyStepHeadline(clause, nodes) : undefined }
+  const detail = clause ? parseKeyStepHeadline(clause, nodes) : undefined
+  return { kind, outcome, detail, mechanisms: eventAt(step, detail) }
 }
 
 function addValues(clause: string, values: string): string {
   const both = `${clause}, while ${values}`
-  return clause && values && countWords([both]) <= MAX_MECHANISM_WORDS ? both : clause
+  return clause && values && countWords([both]) <= MAX_DETAIL_WORDS ? both : clause
 }
 
 /** Returns the invariants in the order of their violations, and then the end conditions. */
@@ -89,13 +98,13 @@ function measureInvariant(
     explain() {
       if (violation === undefined) return { kind: 'notViolated', outcome: `The invariant ${name} is not violated` }
       const { step, index } = violation
-      const mechanism = step
+      const detail = step
         ? addValues(describeFieldChanges(run, step), describeValuesRead(run, index, step))
         : 'it is already false for the states from init'
       // Without the limit, the last step would seem to be the protocol's own end.
       const [limit] = explainWhichLimitEndedRun(run.end, run.scenario)
-      const stop = mechanism && limit ? `. ${sentenceToText(limit.says).split(/, |\. /)[0]}` : ''
-      return explainWithMarkup(run, 'violated', `The invariant ${name} is violated`, mechanism + stop)
+      const stop = detail && limit ? `. ${sentenceToText(limit.says).split(/, |\. /)[0]}` : ''
+      return explainWithMarkup(run, 'violated', `The invariant ${name} is violated`, detail + stop, step?.index)
     },
   }
 }
@@ -112,8 +121,8 @@ function measureEndCondition(run: FinishedCustomRun, name: string, index: number
       if (!isBad) return { kind: 'ended', outcome: `The protocol has ${isReached ? '' : 'not yet '}reached ${name}` }
       const { isIdle } = readCustomRunHistory(run)
       const reason = isIdle ? 'no message or timer is pending' : 'the remaining timers only set themselves again'
-      const mechanism = addValues(reason, describeValuesRead(run, index))
-      return explainWithMarkup(run, 'deadlock', `The protocol is stuck without reaching ${name}`, mechanism)
+      const detail = addValues(reason, describeValuesRead(run, index))
+      return explainWithMarkup(run, 'deadlock', `The protocol is stuck without reaching ${name}`, detail)
     },
   }
 }
@@ -172,7 +181,7 @@ function measureFields(run: FinishedCustomRun): CustomValue[] {
 
 const toFieldValue = (node: string, field: string, fullText: string): CustomValue => ({
   id: `field:${node}.${field}`,
-  label: `${field} (${node})`,
+  label: field === 'Status' ? `Status of ${node}` : `Field “${field}” of ${node}`,
   reading: textReading(shortenWithEllipsis(fullText, MAX_FIELD_VALUE_CHARACTERS) || 'Empty'),
   fullText,
   isDetail: true,
@@ -194,6 +203,6 @@ const withFieldExplanation = (
       .flatMap((cause) => listAffectedSteps(run, cause))
       .findLast((step) => step.node === node && listFieldChanges(step).some((change) => change.field === field))
     const outcome = `${node} ends with ${field} = ${text}${insteadOf}`
-    return explainWithMarkup(run, 'differs', outcome, last && describeFieldChanges(run, last))
+    return explainWithMarkup(run, 'differs', outcome, last && describeFieldChanges(run, last), last?.index)
   },
 })

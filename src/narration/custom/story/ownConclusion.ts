@@ -24,7 +24,13 @@ export function measureOwnResult(run: FinishedCustomRun, isBad: boolean): Custom
   const states = history.nodes.map((node) => run.end.state(node))
   const text = catchUserCodeError(() => runProtocolConclusion(module, states, history))
   // A result without a violation may still be a failure, such as a protocol that never ends.
-  const row = { id: 'result', label: 'Result', isBad: isBad || undefined }
+  const row = {
+    id: 'result',
+    label: 'Result',
+    about: 'request',
+    isAlwaysFirst: true,
+    isBad: isBad || undefined,
+  } as const
   if (text === '') return { ...row, reading: textReading(isBad ? 'Failure' : history.isIdle ? 'None' : 'Unfinished') }
   if (text instanceof UserCodeError) {
     const outcome = `The function “conclusion” has an error in line ${text.line}: ${text.reason}`
@@ -47,7 +53,7 @@ function explainOwnResult(text: string, outcome: string, history: CustomRunHisto
   const namesFault = /crash/i.test(text) || [...faults, ...lost].some((event) => text.includes(event.text))
   const written = parseConclusion(text, nodes, isBad)
   if (match === undefined || namesFault || text.length > MAX_CHARACTERS) return { kind: 'own', outcome, written }
-  return { kind: 'own', outcome, ...(reason && { mechanism: parseKeyStepHeadline(reason, nodes), written }) }
+  return { kind: 'own', outcome, ...(reason && { detail: parseKeyStepHeadline(reason, nodes), written }) }
 }
 
 function parseConclusion(text: string, nodes: readonly string[], isBad: boolean): Sentence {

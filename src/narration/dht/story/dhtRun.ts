@@ -1,10 +1,10 @@
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { MessageRecord, Step } from '../../../engine/record/step.ts'
-import type { Sentence } from '../../../engine/record/stepNote.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { doesChangeHitMessage } from '../../causes/faultTargets.ts'
 import { say } from '../../sentence.ts'
-import type { Cause, FinishedRun, StoryValue, SuggestedChange } from '../../story/labStory.ts'
+import type { Cause, FinishedRun, RunEvent, StoryValue, SuggestedChange } from '../../story/labStory.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { dhtNodeInSentence as node } from '../sentences.ts'
 
 /** The part of a node's state that all DHTs share. */
@@ -20,9 +20,6 @@ export type DhtValue = StoryValue<FinishedDhtRun>
 export interface DhtGuarantee {
   /** The field of the configuration. */
   readonly setting: string
-  /** The owner of the redundancy, such as "key", and its unit, such as "replica". */
-  readonly owner: string
-  readonly noun: string
   /** Such as "break the ring", and the kind of node failures that it takes, such as "adjacent". */
   readonly failure: string
   readonly kindOfCrashes: string
@@ -35,8 +32,6 @@ export interface DhtStoryRules {
   formatMessage(message: unknown): string
   /** Returns the live node that is responsible for a key. */
   findOwner(frame: Frame, key: DhtId): DhtId | undefined
-  /** Says how a request reaches its key. `routing` is the method that the user chose for this request, if any. */
-  describeRouting(routing: string | undefined): string
   /** Says why the protocol does not retry a lost request. Undefined if it does retry. */
   readonly withoutRetry: string | undefined
   readonly guarantees: readonly DhtGuarantee[]
@@ -96,18 +91,23 @@ export function chooseDhtLoss(
 export function describeMissedDhtMessage(
   run: FinishedDhtRun,
   rules: DhtStoryRules,
-  { id, from, to, message, sentStep }: MessageRecord,
+  loss: MessageRecord | undefined,
   causes: DhtCauses,
-): Sentence {
+  sequel = '',
+): RunEvent[] {
+  if (loss === undefined) return []
+  const { id, from, to, message, sentStep, endStep } = loss
   const label = rules.formatMessage(message)
   const [fault, second] = causes.flatMap(({ change }) => change.step ?? [])
   const isNamed = fault?.messageId === id && second === undefined
   const isRepeated = findMessagesCausedBy(run, run.recording.step(sentStep)).some(
     (other) => other.id > id && other.from === from && other.to === to && rules.formatMessage(other.message) === label,
   )
-  return isNamed && !isRepeated
-    ? say`${node(from)} sent that message only once`
-    : say`“${label}” from ${node(from)} did not reach ${node(to)}`
+  const missed =
+    isNamed && !isRepeated
+      ? say`${node(from)} sent that message only once`
+      : say`“${label}” from ${node(from)} did not reach ${node(to)}`
+  return eventAt(endStep, say`${missed}${sequel && `, and ${sequel}`}`)
 }
 
 /** After a recovery or a healing, the figure must not draw an old loss, which would make that repair look useless. */

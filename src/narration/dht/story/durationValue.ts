@@ -4,11 +4,13 @@ import { distinctItems } from '../../../engine/text/collections.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { say } from '../../sentence.ts'
+import type { RunEvent } from '../../story/labStory.ts'
 import { formatOutcomeTime, timeReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../sentences.ts'
 import { type DhtCauses, type DhtValue, type FinishedDhtRun, findDhtStepsLeadingTo } from './dhtRun.ts'
 
-interface DhtTimeout {
+export interface DhtTimeout {
   readonly step: Step
   readonly from: DhtId
   readonly to: DhtId
@@ -31,10 +33,10 @@ export function listDecisiveDhtTimeouts(run: FinishedDhtRun, end: number, causes
 }
 
 /** Names the nodes that the last node with a timeout has waited for in vain. */
-export function describeDhtTimeouts(timeouts: readonly DhtTimeout[]): Sentence | undefined {
-  const from = timeouts.at(-1)?.from
-  const silent = distinctItems(timeouts.flatMap((one) => (one.from === from ? one.to : [])))
-  return from === undefined ? undefined : say`${node(from)} timed out waiting for ${nodes(silent)}`
+export function describeDhtTimeouts(timeouts: readonly DhtTimeout[], sequel: Sentence = []): RunEvent[] {
+  const last = timeouts.at(-1)
+  const silent = distinctItems(timeouts.flatMap((one) => (one.from === last?.from ? one.to : [])))
+  return eventAt(last?.step.index, last && say`${node(last.from)} timed out waiting for ${nodes(silent)}${sequel}`)
 }
 
 /** Measures how long some work takes. With a random latency, any change shifts the times, so they are not compared. */
@@ -53,10 +55,11 @@ export function measureDhtDuration(
       reading: timeReading(time_us),
       isDetail: true,
       request: start.action,
+      settledStep: end.index,
       explain: (causes) => ({
         kind: 'duration',
         outcome: `${subject} takes ${formatOutcomeTime(time_us)}${formatInsteadOf(causes)}`,
-        mechanism: describeDhtTimeouts(listDecisiveDhtTimeouts(run, end.index, causes)),
+        mechanisms: describeDhtTimeouts(listDecisiveDhtTimeouts(run, end.index, causes)),
       }),
     },
   ]

@@ -1,7 +1,6 @@
 // A shorter successor list or fewer replicas can leave a run intact, although it now tolerates fewer crashes.
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
@@ -16,17 +15,16 @@ const readSetting = (config: unknown, { setting }: DhtGuarantee) =>
 
 export const measureDhtGuarantees = ({ scenario }: FinishedDhtRun, { guarantees }: DhtStoryRules): DhtValue[] =>
   guarantees.map((guarantee) => {
-    const { setting, owner, noun, failure, kindOfCrashes } = guarantee
+    const { setting, failure, kindOfCrashes } = guarantee
     const count = readSetting(scenario.config, guarantee)
     return {
       id: `guarantee:${setting}`,
-      label: `Failures to ${failure}`,
+      label: `Node failures that can ${failure}`,
       reading: countReading(count),
       isDetail: true,
       explain: (causes) => ({
         kind: 'guarantee',
         outcome: `To ${failure}, it now takes ${count === 1 ? 'only 1 node failure' : `${count} ${kindOfCrashes} node failures`}${formatInsteadOf(causes)}`,
-        mechanism: [`the setting gives each ${owner} ${formatCount(count, noun)}`],
       }),
     }
   })
@@ -53,9 +51,7 @@ export function suggestDhtCrashes(question: string, measure: string, ids: readon
 
 export const createReplicaGuarantee = ({ end }: FinishedDhtRun, setting: string): DhtGuarantee => ({
   setting,
-  owner: 'key',
-  noun: 'replica',
-  failure: 'make a key unavailable',
+  failure: 'make a key unreadable',
   kindOfCrashes: 'simultaneous',
   provoke() {
     const [weakest] = [...mapDhtKeysToHolders(end)]
@@ -63,6 +59,6 @@ export const createReplicaGuarantee = ({ end }: FinishedDhtRun, setting: string)
       .sort((a, b) => a.ids.length - b.ids.length)
     if (!weakest || findUnavailableDhtKeys(end).keys.length > 0 || weakest.ids.length === liveDhtNodes(end).length)
       return undefined
-    return suggestDhtCrashes(`Is key ${weakest.key} still available`, 'unavailableKeys', weakest.ids)
+    return suggestDhtCrashes(`Is key ${weakest.key} still readable`, 'unavailableKeys', weakest.ids)
   },
 })

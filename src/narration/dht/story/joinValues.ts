@@ -1,7 +1,6 @@
 // The parts of a join's result that all DHTs share.
 import type { Step } from '../../../engine/record/step.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
-import { say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import {
   chooseDhtLoss,
@@ -23,11 +22,10 @@ export function explainFailedDhtJoin(
   causes: DhtCauses,
 ): ValueExplanation {
   const loss = chooseDhtLoss(run, rules, findLossesCausedBy(run, join), causes)
-  const sequel = rules.withoutRetry ? `, and ${rules.withoutRetry}` : ''
   return {
     kind: 'joinFailed',
     outcome: `Node ${join.node} has not joined`,
-    mechanism: loss && say`${describeMissedDhtMessage(run, rules, loss, causes)}${sequel}`,
+    mechanisms: describeMissedDhtMessage(run, rules, loss, causes, rules.withoutRetry),
     lostMessage: findDhtLossToDraw(run, loss),
   }
 }

@@ -1,15 +1,16 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { appendToGroup } from '../../../engine/text/collections.ts'
+import { appendToGroup, withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
+import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
-import { isFault } from '../../causes/faultActions.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
-import { countReading } from '../../story/outcome.ts'
-import { dhtNodeInSentence as node, fewDhtNodesInSentence as nodes } from '../sentences.ts'
+import { countReading, numberOfReading, textReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
+import { dhtNodeInSentence as node } from '../sentences.ts'
 import { type DhtNodeWithKeys, type DhtValue, type FinishedDhtRun, findDhtLossToDraw } from './dhtRun.ts'
 
 const MAX_LISTED_KEYS = 4
@@ -45,53 +46,95 @@ export function mapDhtKeysToStoreSteps({ recording }: FinishedDhtRun): Map<DhtId
   return stored
 }
 
-/** Measures the keys that no node stores anymore, and those that only dead nodes store. */
-export function measureDhtKeyDamage(run: FinishedDhtRun): DhtValue[] {
-  const stored = mapDhtKeysToHolders(run.end)
-  const lost = [...mapDhtKeysToStoreSteps(run).keys()].filter((key) => !stored.has(key))
-  const { keys, holders } = findUnavailableDhtKeys(run.end)
-  const describe = (some: readonly DhtId[], state: string) =>
-    `${formatDhtKeyList(some)} ${some.length > 1 ? 'are' : 'is'} ${state}`
-  const note = {
-    title: `${formatCount(keys.length, 'key is', 'keys are')} unavailable`,
-    text: `No live node stores a replica.${lost.length > 0 ? ` Another ${formatCount(lost.length, 'key was', 'keys were')} lost in a transfer.` : ''}`,
-    isAboutKeys: true,
+/**
+ * Reads keys with the protocol, first from the nodes that store them and then from all others. Returns the keys that no
+ * live node can read, or undefined if there are too many to try.
+ */
+function findUnreadableDhtKeys(
+  run: FinishedDhtRun,
+  holders: ReadonlyMap<DhtId, readonly DhtId[]>,
+): DhtId[] | undefined {
+  const tryReads = (keys: DhtId[] | undefined, listReaders: (key: DhtId) => readonly DhtId[]) => {
+    const reads = keys?.flatMap((key) => listReaders(key).map((from) => ({ do: 'get', from, key })))
+    const found = reads && run.tryActions(reads)?.flatMap((read) => (read ? toCheckedDhtLookup(read) : []))
+    return (
+      found &&
+      keys &&
+      withoutItems(
+        keys,
+        found.flatMap(({ key, value }) => (value === null ? [] : key)),
+      )
+    )
   }
-  const explainLoss = (): ValueExplanation => {
-    const handover = run.recording.steps.findLast(({ before }) => (lost[0] as DhtId) in (before?.keys ?? {}))
-    const loss = handover?.sent.map((id) => run.recording.message(id)).find((record) => record?.lost)
+  const live = liveDhtNodes(run.end)
+  return tryReads(
+    tryReads([...holders.keys()], (key) => holders.get(key)?.slice(0, 1) ?? []),
+    () => live,
+  )
+}
+
+function measureLostDhtKeys(run: FinishedDhtRun, stored: ReadonlyMap<DhtId, unknown>): DhtValue {
+  const { recording } = run
+  const listTransfers = (key: DhtId) =>
+    recording.steps
+      .findLast(({ before }) => key in (before?.keys ?? {}))
+      ?.sent.flatMap((id) => recording.message(id) ?? []) ?? []
+  const lost = [...mapDhtKeysToStoreSteps(run).keys()].filter(
+    (key) => !stored.has(key) && listTransfers(key).every(({ endStep }) => endStep <= recording.length),
+  )
+  const explain = (): ValueExplanation => {
+    const loss = listTransfers(lost[0] as DhtId).find((record) => record.lost)
     return {
       kind: 'keysLost',
-      outcome: describe(lost, 'lost'),
-      mechanism: loss && say`${node(loss.from)} kept no replica, and its transfer never reached ${node(loss.to)}`,
+      outcome: `${formatDhtKeyList(lost)} ${lost.length > 1 ? 'are' : 'is'} lost`,
+      mechanisms: eventAt(
+        loss?.endStep,
+        loss && say`the transfer from ${node(loss.from)} never reached ${node(loss.to)}`,
+      ),
       lostMessage: findDhtLossToDraw(run, loss),
     }
   }
+  return {
+    id: 'lostKeys',
+    label: 'Lost keys',
+    about: 'data',
+    reading: countReading(lost.length),
+    isBad: lost.length > 0,
+    isDetail: true,
+    ...(lost.length > 0 && { explain }),
+  }
+}
+
+/** Measures the keys that no node stores anymore, and the stored keys that no node can read. */
+export function measureDhtKeyDamage(run: FinishedDhtRun): DhtValue[] {
+  const stored = mapDhtKeysToHolders(run.end)
+  const liveHolders = [...stored].map(([key, ids]) => [key, ids.filter((id) => isNodeUp(run.end, id))] as const)
+  const withoutReplica = findUnavailableDhtKeys(run.end).keys
+  const unreachable = findUnreadableDhtKeys(run, new Map(liveHolders.filter(([, ids]) => ids.length > 0)))
+  const keys = [...withoutReplica, ...(unreachable ?? [])]
+  const lost = measureLostDhtKeys(run, stored)
+  const value = { id: 'unavailableKeys', label: 'Keys that no node can read', about: 'data' } as const
+  if (keys.length === 0 && unreachable === undefined)
+    return [lost, { ...value, reading: textReading('Too many keys to check'), isDetail: true }]
+  const isOnlyOnDeadNodes = keys.length === withoutReplica.length
+  const note = {
+    title: `${formatCount(keys.length, 'key')} cannot be read`,
+    text: `${isOnlyOnDeadNodes ? 'No live node stores a replica.' : 'No read reaches a live replica.'}${lost.isBad ? ` Another ${formatCount(Number(numberOfReading(lost.reading)), 'key was', 'keys were')} lost in a transfer.` : ''}`,
+    isAboutKeys: true,
+  }
+  const failure = `${formatDhtKeyList(keys)} ${isOnlyOnDeadNodes ? `${keys.length > 1 ? 'have' : 'has'} no live replica and ` : ''}cannot be read`
+  const success = `Every ${lost.isBad ? 'remaining ' : ''}key can be read from at least one node`
   return [
+    lost,
     {
-      id: 'lostKeys',
-      label: 'Lost keys',
-      reading: countReading(lost.length),
-      isBad: lost.length > 0,
-      isDetail: true,
-      ...(lost.length > 0 && { explain: explainLoss }),
-    },
-    {
-      id: 'unavailableKeys',
-      label: 'Unavailable keys',
+      ...value,
       reading: countReading(keys.length),
       isBad: keys.length > 0,
       isDetail: stored.size === 0,
-      evidence: holders,
+      evidence: sortIdsAscending(new Set(keys.flatMap((key) => stored.get(key) ?? []))),
       ...(keys.length > 0 && { note }),
-      explain: () => ({
-        kind: keys.length > 0 ? 'keysUnavailable' : 'keysAvailable',
-        outcome: describe(keys, 'unavailable'),
-        mechanism:
-          keys.length > 0
-            ? say`only ${nodes(holders)} stored ${keys.length > 1 ? 'these keys' : 'that key'}`
-            : undefined,
-      }),
+      explain: () =>
+        keys.length > 0 ? { kind: 'keysUnavailable', outcome: failure } : { kind: 'keysAvailable', outcome: success },
     },
   ]
 }
@@ -107,17 +150,13 @@ export function measureDhtReplicas({ recording, end }: FinishedDhtRun, target: n
     const live = ids.filter((id) => isNodeUp(end, id))
     return {
       id: `replicas:${key}`,
-      label: `Replicas of key ${key}`,
+      label: `Live replicas of key ${key}`,
       reading: countReading(live.length, target),
       isDetail: true,
       request: writes.get(key),
       explain: (causes) => ({
         kind: 'replicas',
         outcome: `Key ${key} has ${formatCount(live.length, 'live replica')}${formatInsteadOf(causes)}`,
-        mechanism:
-          live.length > 0 && causes.some(({ change }) => isFault(change))
-            ? say`the key is now on ${nodes(live)}`
-            : undefined,
       }),
     }
   })

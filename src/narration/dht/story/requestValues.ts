@@ -1,9 +1,7 @@
 import { capitalize } from '../../../engine/text/plural.ts'
 import { formatHopCount, toCheckedDhtLookup } from '../../../protocols/dht/lookupResults.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
-import { say } from '../../sentence.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
-import { dhtNodeInSentence as node } from '../sentences.ts'
 import {
   type DhtStoryRules,
   type DhtValue,
@@ -51,18 +49,19 @@ export function measureDhtRequests(
 }
 
 function measureResult(run: FinishedDhtRun, rules: DhtStoryRules, request: DhtRequest, isStored: boolean): DhtValue {
-  const { actionIndex, name, operation, from } = request
-  const common = { id: `request:${run.idOfAction(actionIndex)}`, label: capitalize(name), request: actionIndex }
+  const { actionIndex, name, operation, from, endStep } = request
+  const common = {
+    id: `request:${run.idOfAction(actionIndex)}`,
+    label: capitalize(name),
+    request: actionIndex,
+    about: 'request',
+  } as const
   if (operation === undefined)
     return {
       ...common,
-      reading: textReading('Not started'),
+      reading: textReading('Never starts'),
       isBad: true,
-      explain: (causes) => ({
-        kind: 'requestSkipped',
-        outcome: `The ${name} never starts`,
-        mechanism: causes.length > 0 ? say`${node(from)} should have sent that request` : undefined,
-      }),
+      explain: () => ({ kind: 'requestSkipped', outcome: `The ${name} by node ${from} never starts` }),
     }
   const result = toCheckedDhtLookup(operation)
   const { owner, value, ok } = result
@@ -70,7 +69,10 @@ function measureResult(run: FinishedDhtRun, rules: DhtStoryRules, request: DhtRe
     request.do === 'get' ? [value ?? 'No value', value === null && isStored] : [`Node ${owner}`, !ok]
   return {
     ...common,
-    reading: textReading(owner === null ? 'No answer' : isBad && request.do !== 'get' ? `${answer} (wrong)` : answer),
+    reading: textReading(
+      owner === null ? 'No answer' : isBad && request.do !== 'get' ? `${answer}, not the owner` : answer,
+    ),
+    settledStep: endStep,
     isBad: owner === null || isBad,
     evidence: [owner ?? from],
     note: owner === null ? { title: `Node ${from} has no result`, text: `It started the ${name}.` } : undefined,
@@ -91,6 +93,7 @@ function measureCosts(run: FinishedDhtRun, rules: DhtStoryRules, request: DhtReq
     reading: countReading(hops),
     isDetail,
     request: actionIndex,
+    settledStep: endStep,
     explain: (causes) => ({
       kind: 'requestAnswered',
       outcome: `The ${name} takes ${formatHopCount(hops)}${formatInsteadOf(causes)}`,

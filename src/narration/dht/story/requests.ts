@@ -1,9 +1,10 @@
 // Finds the lookups, reads and writes of a run, and gives each a unique name.
+
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import { addToCount, indexItemsBy } from '../../../engine/text/collections.ts'
-import { formatOrdinal } from '../../../engine/text/plural.ts'
+import { indexItemsBy } from '../../../engine/text/collections.ts'
 import type { DhtOperation } from '../../../protocols/dht/lookupResults.ts'
+import { findStepOfSkippedAction, numberRepeatedNames } from '../../story/storyParts.ts'
 import type { FinishedDhtRun } from './dhtRun.ts'
 
 export const DHT_REQUEST_NOUNS: Readonly<Record<string, string>> = { lookup: 'lookup', get: 'read', put: 'write' }
@@ -22,27 +23,26 @@ export interface DhtRequest extends DhtOperation {
   readonly endStep: number
 }
 
-/** Returns the requests in the order in which they started. Those that never started come first. */
-export function listDhtRequests({ scenario, recording, end }: FinishedDhtRun): DhtRequest[] {
+/** Returns the requests in the order in which they were due. */
+export function listDhtRequests(run: FinishedDhtRun): DhtRequest[] {
+  const { scenario, recording, end } = run
   const records = indexItemsBy(recording.operationRecords, ({ invokedStep }) => recording.step(invokedStep)?.action)
-  const requests = scenario.actions
-    .flatMap((action, actionIndex) => {
-      const request = action as unknown as Omit<DhtRequest, 'name'>
-      if (!(action.do in DHT_REQUEST_NOUNS) || action.omitted || end.status(request.from) === undefined) return []
-      const { operation, invokedStep = 0, returnedStep = 0 } = records.get(actionIndex) ?? {}
-      const endStep = Math.min(returnedStep, recording.length)
-      return { ...request, actionIndex, operation, start: recording.step(invokedStep), endStep }
-    })
-    .sort((a, b) => (a.start?.index ?? 0) - (b.start?.index ?? 0))
-  const nameOf = ({ do: verb, key, routing }: Omit<DhtRequest, 'name'>) =>
-    `${DHT_REQUEST_NOUNS[verb]} of key ${key}${ROUTING_SUFFIXES[routing ?? ''] ?? ''}`
-  const [totals, counts] = [new Map<string, number>(), new Map<string, number>()]
-  for (const request of requests) addToCount(totals, nameOf(request))
-  return requests.map((request) => {
-    const name = nameOf(request)
-    const ordinal = totals.get(name) === 1 ? '' : `${formatOrdinal(addToCount(counts, name))} `
-    return { ...request, name: `${ordinal}${name}` }
+  const requests = scenario.actions.flatMap((action, actionIndex) => {
+    const request = action as unknown as Omit<DhtRequest, 'name'>
+    if (!(action.do in DHT_REQUEST_NOUNS) || action.omitted || end.status(request.from) === undefined) return []
+    const { operation, invokedStep = 0, returnedStep = 0 } = records.get(actionIndex) ?? {}
+    const endStep = Math.min(returnedStep, recording.length)
+    return { ...request, actionIndex, operation, start: recording.step(invokedStep), endStep }
   })
+  const dueStepOf = ({ start, actionIndex }: Omit<DhtRequest, 'name'>) =>
+    start?.index ?? findStepOfSkippedAction(run, actionIndex)
+  requests.sort((a, b) => dueStepOf(a) - dueStepOf(b))
+  const names = numberRepeatedNames(
+    requests.map(
+      ({ do: verb, key, routing = '' }) => `${DHT_REQUEST_NOUNS[verb]} of key ${key}${ROUTING_SUFFIXES[routing] ?? ''}`,
+    ),
+  )
+  return requests.map((request, i) => ({ ...request, name: names[i] as string }))
 }
 
 /** Returns the request that the user has just made, or else the latest request. */

@@ -63,5 +63,5 @@ export function suggestNextDhtChange(
   const node =
     live.findLast((id) => !run.changes.some(({ action }) => action.do === 'recover' && action.node === id)) ??
     live.at(-1)
-  return suggestDhtCrashes('Which keys become unavailable', 'unavailableKeys', [node as DhtId])
+  return suggestDhtCrashes('Which keys become unreadable', 'unavailableKeys', [node as DhtId])
 }

@@ -5,6 +5,7 @@ import { fieldsOf } from '../../../engine/text/fields.ts'
 import type { HdfsTimer } from '../../../protocols/hdfs/messages.ts'
 import type { HdfsUserCommand, MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
+import { findStepOfSkippedAction } from '../../story/storyParts.ts'
 import type { FinishedHdfsRun } from './hdfsRun.ts'
 
 /** A read, write, append or delete. */
@@ -22,7 +23,8 @@ export interface HdfsFileRequest {
   readonly hasSucceeded: boolean
 }
 
-export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): HdfsFileRequest[] {
+export function listHdfsFileRequests(run: FinishedHdfsRun): HdfsFileRequest[] {
+  const { recording, scenario } = run
   const records = indexItemsBy(recording.operationRecords, (record) => recording.step(record.invokedStep)?.action)
   const crashes = filterByKind(recording.steps, 'crash')
   return scenario.actions
@@ -30,9 +32,10 @@ export function listHdfsFileRequests({ recording, scenario }: FinishedHdfsRun): 
       if (!('file' in action)) return []
       const command: HdfsUserCommand = action
       const node = action.client ?? MAPREDUCE_CLIENT
-      // A request to a crashed node has no step of its own, so it is placed at the crash.
-      const crashStep = crashes.findLast((crash) => crash.node === node)?.index
-      const { operation, invokedStep = crashStep, returnedStep = crashStep ?? 0 } = records.get(actionIndex) ?? {}
+      // A request to a crashed node has no step of its own.
+      const crash = records.has(actionIndex) ? undefined : crashes.findLast((one) => one.node === node)
+      const dueStep = crash && Math.max(crash.index, findStepOfSkippedAction(run, actionIndex))
+      const { operation, invokedStep = dueStep, returnedStep = dueStep ?? 0 } = records.get(actionIndex) ?? {}
       if (action.omitted || invokedStep === undefined) return []
       return {
         actionIndex,

@@ -12,8 +12,8 @@ import {
   measureFewestReplicas,
   measureNamenodeAccess,
   measureRackTolerance,
-  measureUnavailableBlocks,
   measureUnderReplication,
+  measureUnreadableBlocks,
 } from './storageOutcomes.ts'
 
 /** A large file has thousands of blocks. The counts of unavailable and under-replicated blocks cover the rest. */
@@ -21,11 +21,13 @@ const MAX_LISTED_BLOCKS_PER_FILE = 16
 
 const rank = ({ isBad, isNotable }: HdfsValue): number => (isBad ? 0 : isNotable ? 1 : 2)
 
-/** In the user's own system, the sentence states the result of the last action. Earlier results stay in the table. */
+/** In the user's own system, the sentence states the result of the last action and any lost data. */
 function withOnlyLastActionTold(run: FinishedHdfsRun, values: HdfsValue[]): HdfsValue[] {
   const last = run.changes.at(-1)?.step.action
   if (!isBuiltByUser(run) || !values.some(({ request }) => request === last)) return values
-  return values.map(({ explain, ...value }) => (explain && value.request === last ? { ...value, explain } : value))
+  return values.map(({ explain, ...value }) =>
+    explain && (value.request === last || value.about === 'data') ? { ...value, explain } : value,
+  )
 }
 
 export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly HdfsValue[]): HdfsValue[] {
@@ -60,7 +62,7 @@ export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly Hd
     { ...measureFewestReplicas(run, blocks), request: findCreationOf(blocks[0]?.file) },
     ...invariants.filter(({ isBad }) => isBad),
     ...(isNamenodeFirst ? [namenode] : []),
-    measureUnavailableBlocks(run, blocks),
+    measureUnreadableBlocks(run, blocks),
     measureBlockOutage(run),
     ...(hasFailedMove ? [] : balancer),
     measureUnderReplication(run, blocks),

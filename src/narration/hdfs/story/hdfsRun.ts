@@ -1,3 +1,4 @@
+import { cumsum } from 'd3-array'
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
@@ -34,6 +35,8 @@ export const canClientUseHdfs = (frame: HdfsFrame): boolean =>
 export interface BlockWithLiveReplicas extends BlockInfo {
   readonly file: string
   readonly index: number
+  /** The position of the block's first byte in its file. */
+  readonly offset: number
   readonly live: readonly string[]
 }
 
@@ -44,14 +47,16 @@ export function listBlocksByLiveReplicas(frame: HdfsFrame): BlockWithLiveReplica
     lease ? [[file.file, acknowledgedBlocks({ ...file, lease })] as const] : [],
   )
   return [...Object.entries(files), ...beingWritten]
-    .flatMap(([file, blocks]) =>
-      blocks.map((block, index) => ({
+    .flatMap(([file, blocks]) => {
+      const ends = cumsum(blocks, ({ bytes }) => bytes)
+      return blocks.map((block, index) => ({
         ...block,
         file,
         index,
+        offset: ends[index - 1] ?? 0,
         live: block.replicas.filter((name) => isHdfsNodeLive(frame, name)),
-      })),
-    )
+      }))
+    })
     .sort((a, b) => a.live.length - b.live.length)
 }
 

@@ -17,7 +17,7 @@ function suggest(run: FinishedHdfsRun): SuggestedChange<MapReduceConfig, MapRedu
     !canClientUseHdfs(end)
       ? { question: `Can HDFS serve requests after ${event}?`, measure: 'namenode' }
       : weakest?.live.length === 0
-        ? { question: `Is every block available after ${event}?`, measure: 'unavailableBlocks' }
+        ? { question: `Can every block be read after ${event}?`, measure: 'unavailableBlocks' }
         : { question: `How many replicas does each block have after ${event}?`, measure: 'underReplicated' }
   if (end.networkPartition !== undefined) return { ...askAbout('the partition heals'), ...HEAL_NETWORK_REMEDY }
   const needed = [NAMENODE, MAPREDUCE_CLIENT, ...(weakest?.replicas ?? [])].find((name) => !isNodeUp(end, name))

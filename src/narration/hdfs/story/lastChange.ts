@@ -1,4 +1,5 @@
 // The result of the user's last action, if that action has changed the cluster's machines.
+
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
@@ -11,6 +12,7 @@ import { say } from '../../sentence.ts'
 import { isBuiltByUser } from '../../story/finishedRun.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
+import { findUnreadableBlocks } from './blockReads.ts'
 import {
   datanodesInSentence,
   type FinishedHdfsRun,
@@ -19,7 +21,7 @@ import {
   listHdfsMessages,
 } from './hdfsRun.ts'
 import { listMarkedDatanodes, listRepairCopies } from './maintenanceOutcomes.ts'
-import { explainUnavailableBlocks, explainUnderReplication } from './storageOutcomes.ts'
+import { explainUnderReplication, explainUnreadableBlocks } from './storageOutcomes.ts'
 
 function measureAddedDatanode(run: FinishedHdfsRun, node: Address): Omit<HdfsValue, 'id'> {
   const { recording, end } = run
@@ -30,17 +32,16 @@ function measureAddedDatanode(run: FinishedHdfsRun, node: Address): Omit<HdfsVal
   function explain(): ValueExplanation {
     const kind = 'datanodeAdded'
     if (mapReduceClusterOf(end).namenode.datanodes[node] === undefined)
-      return { kind, outcome: `Datanode ${node} stays empty`, mechanism: say`the namenode has not registered it yet` }
+      return { kind, outcome: `Datanode ${node} stays empty`, detail: say`the namenode has not registered it yet` }
     if (length === 0)
       return {
         kind,
         outcome: `No existing block moves to the new datanode ${node}`,
-        mechanism: say`HDFS uses it only for new replicas until the balancer runs`,
       }
     return {
       kind,
       outcome: `The new datanode ${node} receives ${formatCount(length, 'replica')}`,
-      mechanism: copies.some(({ message }) => message.moves)
+      detail: copies.some(({ message }) => message.moves)
         ? say`the balancer moved blocks to its empty disk`
         : say`the namenode chose it for ${writes.length > 0 ? 'new' : 'missing'} replicas. No existing replica moves to it`,
     }
@@ -49,25 +50,24 @@ function measureAddedDatanode(run: FinishedHdfsRun, node: Address): Omit<HdfsVal
 }
 
 /** Says what HDFS has done about a crash or a recovery at the step `since`, or else what it cannot do. */
-function explainReaction(run: FinishedHdfsRun, node: Address, since: number): Omit<ValueExplanation, 'kind'> {
+function explainReaction(
+  run: FinishedHdfsRun,
+  node: Address,
+  since: number,
+): Omit<ValueExplanation, 'kind'> & { readonly kind?: string } {
   const { end, recording, scenario } = run
-  if (!isNodeUp(end, NAMENODE))
-    return {
-      outcome: 'HDFS cannot serve or repair any file',
-      mechanism: say`only a running namenode knows where the blocks are`,
-    }
-  if (node === MAPREDUCE_CLIENT)
-    return { outcome: 'HDFS keeps its stored files', mechanism: say`the client holds neither replicas nor metadata` }
   const blocks = listBlocksByLiveReplicas(end)
-  const damage = explainUnavailableBlocks(blocks) ?? explainUnderReplication(run, blocks)
-  if (damage) return { ...damage, outcome: damage.outcome.replace(/^Block/, 'block') }
+  const damage = explainUnreadableBlocks(run, findUnreadableBlocks(run, blocks))
+  if (!damage && !isNodeUp(end, NAMENODE)) return { outcome: 'HDFS cannot serve any request' }
+  if (!damage && node === MAPREDUCE_CLIENT) return { outcome: 'HDFS keeps its stored files' }
+  const failure = damage ?? explainUnderReplication(run, blocks)
+  if (failure) return { ...failure, outcome: failure.outcome.replace(/^(?:Block|No)/, (word) => word.toLowerCase()) }
   const { length } = listRepairCopies(run, since)
   if (length > 0) {
     const dead = listMarkedDatanodes(run, 'markDead', since, Infinity)
-    const rule = `every block needs ${formatCount(scenario.config.replication, 'live replica')}`
     return {
       outcome: `HDFS re-creates ${formatCount(length, 'replica')}`,
-      mechanism: dead.length > 0 ? say`the namenode marked ${datanodesInSentence(dead)} dead, and ${rule}` : [rule],
+      detail: dead.length > 0 ? say`the namenode marked ${datanodesInSentence(dead)} dead` : undefined,
     }
   }
   const returned = listMarkedDatanodes(run, 'markAlive', since, Infinity)
@@ -78,11 +78,11 @@ function explainReaction(run: FinishedHdfsRun, node: Address, since: number): Om
   if (returned.length > 0 && discarded.length > 0)
     return {
       outcome: `HDFS deletes ${formatCount(distinctItems(discarded).length, 'surplus replica')}`,
-      mechanism: reports,
+      detail: reports,
     }
   return {
     outcome: 'HDFS copies no block',
-    mechanism:
+    detail:
       blocks.length > 0
         ? say`every block has ${formatCount(scenario.config.replication, 'live replica')}${blocks.at(-1)?.live.length === scenario.config.replication ? '' : ' or more'}`
         : say`it stores no file`,
@@ -126,8 +126,8 @@ export function measureLastClusterChange(run: FinishedHdfsRun): HdfsValue[] {
   const nodes = together.map(({ action }) => String(action.node))
   const event = `${action.do === 'crash' ? 'crash' : 'recovery'} of ${nameNodesOrRack(run, nodes)}`
   const explain = (): ValueExplanation => {
-    const { outcome, mechanism } = explainReaction(run, node, (together[0]?.step ?? step).index)
-    return { kind: 'clusterChanged', outcome: `After the ${event}, ${outcome}`, mechanism }
+    const { kind = 'clusterChanged', outcome, detail } = explainReaction(run, node, (together[0]?.step ?? step).index)
+    return { kind, outcome: `After the ${event}, ${outcome}`, detail }
   }
-  return [{ ...value, label: 'Last action', reading: textReading(`The ${event}`), explain }]
+  return [{ ...value, label: 'Your last action', reading: textReading(`The ${event}`), explain }]
 }

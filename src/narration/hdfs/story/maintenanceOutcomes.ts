@@ -1,8 +1,10 @@
 // The work that the namenode does by itself: re-replication and balancing.
+
 import { groups } from 'd3-array'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { BalancerRun } from '../../../protocols/hdfs/state.ts'
 import { formatDiskUsage } from '../../../protocols/hdfs/text/reasonTexts.ts'
@@ -10,7 +12,9 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { isRecovery } from '../../causes/faultActions.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
+import type { RunEvent } from '../../story/labStory.ts'
 import { countReading, formatOutcomeTime, timeReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import {
   datanodesInSentence,
   type FinishedHdfsRun,
@@ -37,26 +41,20 @@ export function listMarkedDatanodes(
 }
 
 /** Says how missing replicas came back: with their datanode if its return is a cause, and otherwise as new copies. */
-export function describeHdfsRepair(
-  run: FinishedHdfsRun,
-  causes: readonly HdfsCause[],
-  since = 0,
-): Sentence | undefined {
+export function describeHdfsRepair(run: FinishedHdfsRun, causes: readonly HdfsCause[]): RunEvent[] {
   const returned = causes.find(({ change }) => isRecovery(change))?.change.step
-  if (returned) {
-    const alive = listMarkedDatanodes(run, 'markAlive', returned.index, Infinity)
-    return alive.length > 0 ? say`the namenode got block reports from ${datanodesInSentence(alive)} again` : undefined
-  }
-  const copies = listRepairCopies(run, since)
-  const last = copies.at(-1)
-  if (last === undefined) return undefined
-  const dead = listMarkedDatanodes(run, 'markDead', since, last.sentStep)
-  const blocks = distinctItems(copies.map(({ message }) => message.block))
-  const order =
-    copies.length > 1
-      ? say`ordered new replicas of ${blocks.length > 1 ? `${blocks.length} blocks` : last.message.block}`
-      : say`had ${last.message.block} copied to ${nodeInSentence(last.to)}`
-  return say`the namenode ${dead.length > 0 ? say`marked ${datanodesInSentence(dead)} dead` : 'counted too few replicas'} and ${order}`
+  const copies = listRepairCopies(run)
+  const [from, to] = returned ? [returned.index, Infinity] : [0, copies.at(-1)?.sentStep ?? 0]
+  const marks = filterByKind(run.recording.milestones, returned ? 'markAlive' : 'markDead')
+  return marks
+    .filter(({ step }) => step > from && step <= to)
+    .flatMap(({ step, args }) => {
+      const names = datanodesInSentence(args.map(String))
+      return eventAt(
+        step,
+        returned ? say`the namenode got a block report from ${names} again` : say`the namenode marked ${names} dead`,
+      )
+    })
 }
 
 /** Returns the copies that the namenode ordered, and whose confirmation it did not get before its next order. */
@@ -69,34 +67,42 @@ function listUnconfirmedCopies({ recording }: FinishedHdfsRun, isMove: boolean) 
       endStep > sentStep && endStep <= (next?.sentStep ?? recording.length)
     return !confirmations.some((reply) => reply.from === to && reply.message.block === block && isInTime(reply))
   })
-  return unconfirmed.map(({ message }) => message)
+  return unconfirmed
 }
 
 /** Describes the first unconfirmed copy that a run without one of the causes lacks. */
-function describeUnconfirmedCopy(run: FinishedHdfsRun, isMove: boolean, causes: readonly HdfsCause[]) {
-  const others = causes.map(({ repeated }) => listUnconfirmedCopies(repeated, isMove))
-  const copy = listUnconfirmedCopies(run, isMove).find(
-    ({ block, to }) =>
+function describeUnconfirmedCopy(run: FinishedHdfsRun, isMove: boolean, causes: readonly HdfsCause[]): RunEvent[] {
+  const others = causes.map(({ repeated }) => listUnconfirmedCopies(repeated, isMove).map(({ message }) => message))
+  const order = listUnconfirmedCopies(run, isMove).find(
+    ({ message: { block, to } }) =>
       causes.length === 0 || others.some((copies) => !copies.some((old) => old.block === block && old.to === to)),
   )
-  return copy && say`the namenode got no confirmation from ${nodeInSentence(copy.to)} for its copy of ${copy.block}`
+  if (order === undefined) return []
+  const { block, to } = order.message
+  const loss = run.recording.messages.find(
+    ({ sentStep, lost, message }) => lost && sentStep >= order.sentStep && fieldsOf(message).block === block,
+  )
+  return eventAt(
+    loss?.endStep,
+    say`the namenode got no confirmation from ${nodeInSentence(to)} for its copy of ${block}`,
+  )
 }
 
 const measureDuration = (
   id: string,
-  work: string,
+  [label, work]: readonly [label: string, subject: string],
   duration_us: number,
-  explain: (causes: readonly HdfsCause[]) => Sentence | undefined,
+  explain: (causes: readonly HdfsCause[]) => RunEvent[],
 ): HdfsValue => ({
   id,
-  label: `${work} time`,
+  label,
   reading: timeReading(duration_us),
   isDetail: true,
   isNotable: true,
   explain: (causes) => ({
     kind: id,
     outcome: `${work} takes ${formatOutcomeTime(duration_us)}${formatInsteadOf(causes)}`,
-    mechanism: explain(causes),
+    mechanisms: explain(causes),
   }),
 })
 
@@ -112,41 +118,41 @@ export function measureHdfsRepair(run: FinishedHdfsRun): HdfsValue[] {
     explain: (causes) => ({
       kind: 'reReplicated',
       outcome: `HDFS re-creates ${formatCount(length, 'replica')}${formatInsteadOf(causes)}`,
-      mechanism: describeHdfsRepair(run, causes),
+      mechanisms: describeHdfsRepair(run, causes),
     }),
   }
-  const start = listHdfsMessages(recording.messages, 'copy').find(({ message }) => !message.moves)
-  const end = recording.step(recording.milestones.findLast(({ kind }) => kind === 'fullyReplicated')?.step ?? 0)
-  if (start === undefined || end === undefined || end.index < start.sentStep) return [copies]
+  const orders = listHdfsMessages(recording.messages, 'copy').filter(({ message }) => !message.moves)
+  // A run can have several repairs. Each lasts from its first order until all blocks are fully replicated.
+  const durations_us = filterByKind(recording.milestones, 'fullyReplicated').flatMap(({ step }, i, ends) => {
+    const start = orders.find(({ sentStep }) => sentStep > (ends[i - 1]?.step ?? 0) && sentStep <= step)
+    return start ? (recording.step(step)?.time_us ?? 0) - start.sentAt_us : []
+  })
+  if (durations_us.length === 0) return [copies]
+  const names = [
+    'Longest re-replication',
+    durations_us.length > 1 ? 'The longest re-replication' : 'Re-replication',
+  ] as const
   const explain = (causes: readonly HdfsCause[]) => describeUnconfirmedCopy(run, false, causes)
-  return [copies, measureDuration('repairTime', 'Re-replication', end.time_us - start.sentAt_us, explain)]
+  return [copies, measureDuration('repairTime', names, Math.max(...durations_us), explain)]
 }
 
-const describeMoveReason = ({ to, reason }: BalancerRun['moves'][number]): Sentence =>
-  say`the balancer found ${nodeInSentence(to)} running with its disk ${formatDiskUsage(reason.targetUse)} full, below the mean of ${formatDiskUsage(reason.meanUse)}`
-
 /** A move that fails in the step of its confirmation has kept its source replica. */
-function describeKeptSources({ recording }: FinishedHdfsRun): Sentence | undefined {
+function describeKeptSources({ recording }: FinishedHdfsRun): RunEvent[] {
   const countFailedAt = (step: number) =>
     mapReduceClusterOf(recording.frame(step)).namenode.balancing?.moves.filter(({ phase }) => phase === 'failed')
       .length ?? 0
   const kept = listHdfsMessages(recording.messages, 'received').filter(
     ({ endStep }) => endStep <= recording.length && countFailedAt(endStep) > countFailedAt(endStep - 1),
   )
-  if (kept.length === 0) return undefined
   const targets = datanodesInSentence(distinctItems(kept.map(({ from }) => String(from))))
-  return say`the balancer copied ${formatCount(kept.length, 'block')} to ${targets} but kept the source ${kept.length > 1 ? 'replicas' : 'replica'}, as too few replicas were live`
+  return eventAt(
+    kept[0]?.endStep,
+    say`the balancer copied ${formatCount(kept.length, 'block')} to ${targets} but kept the source ${kept.length > 1 ? 'replicas' : 'replica'}, as too few replicas were live`,
+  )
 }
 
-function explainMoves(
-  run: FinishedHdfsRun,
-  { outcome, moves }: BalancerRun,
-  causes: readonly HdfsCause[],
-): Sentence | undefined {
-  if (outcome === null || outcome.kind === 'crashed') return undefined
-  if (moves.some(({ phase }) => phase === 'failed'))
-    return describeKeptSources(run) ?? describeUnconfirmedCopy(run, true, causes)
-  if (moves[0]) return describeMoveReason(moves[0])
+function describeBalancerResult({ outcome, moves }: BalancerRun): Sentence | undefined {
+  if (outcome === null || outcome.kind === 'crashed' || moves.length > 0) return undefined
   return 'meanUse' in outcome
     ? say`every live datanode is already close to the mean disk usage of ${formatDiskUsage(outcome.meanUse)}`
     : say`the balancer found no block that it may move`
@@ -163,17 +169,25 @@ export function measureHdfsBalancer(run: FinishedHdfsRun): HdfsValue[] {
     reading: countReading(moved),
     isBad: moved === 0 && balancing?.moves.some(({ phase }) => phase === 'failed'),
     isNotable: true,
+    about: 'stuckWork',
     request,
     explain: (causes) => ({
       kind: 'rebalanced',
       outcome: `The balancer moves ${formatCount(moved, 'block')}${formatInsteadOf(causes)}`,
-      mechanism: balancing ? explainMoves(run, balancing, causes) : say`the namenode never started the balancer`,
+      mechanisms: [...describeKeptSources(run), ...describeUnconfirmedCopy(run, true, causes)],
+      detail: balancing ? describeBalancerResult(balancing) : say`the namenode never started the balancer`,
     }),
   }
   const { invoked_us = 0, returned_us } = run.end.operations.find(({ id }) => id === balancing?.operation) ?? {}
   if (!returned_us) return [moves]
   const explain = (causes: readonly HdfsCause[]) => describeUnconfirmedCopy(run, true, causes)
-  return [moves, { ...measureDuration('balancerTime', 'Balancing', returned_us - invoked_us, explain), request }]
+  return [
+    moves,
+    {
+      ...measureDuration('balancerTime', ['Time of balancing', 'Balancing'], returned_us - invoked_us, explain),
+      request,
+    },
+  ]
 }
 
 export function measureMovesByTarget({ end }: FinishedHdfsRun, request: number | undefined): HdfsValue[] {
@@ -187,7 +201,6 @@ export function measureMovesByTarget({ end }: FinishedHdfsRun, request: number |
     explain: (causes) => ({
       kind: 'rebalanced',
       outcome: `Datanode ${target} receives ${formatCount(moves.length, 'block')}${formatInsteadOf(causes)}`,
-      mechanism: moves[0] && describeMoveReason(moves[0]),
     }),
   }))
 }

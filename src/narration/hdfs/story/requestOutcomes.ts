@@ -1,9 +1,10 @@
 // The result and the duration of each read, write, append and delete.
+
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
-import { capitalize, formatCount, formatOrdinal } from '../../../engine/text/plural.ts'
+import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import { hdfsWriteResultOf } from '../../../protocols/hdfs/checks/writeOutcomes.ts'
 import { formatHdfsFailure } from '../../../protocols/hdfs/failures.ts'
 import { formatFileSize } from '../../../protocols/hdfs/fileData.ts'
@@ -11,12 +12,13 @@ import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
-import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { formatInsteadOf, formatOtherResult } from '../../causes/findCauses.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
-import type { ValueExplanation } from '../../story/labStory.ts'
+import type { RunEvent, ValueExplanation } from '../../story/labStory.ts'
 import { formatOutcomeTime, numberOfReading, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt, numberRepeatedNames } from '../../story/storyParts.ts'
 import { nodeAsSentenceObject } from '../nodePhrases.ts'
-import { type HdfsFileRequest, listHdfsFileRequests, listMessagesOfRequest } from './fileRequests.ts'
+import { type HdfsFileRequest, listMessagesOfRequest } from './fileRequests.ts'
 import {
   datanodesInSentence,
   describeReplicaLocations,
@@ -37,14 +39,14 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
   const frame = run.recording.frame(lastStep)
   const program =
     node === MAPREDUCE_CLIENT ? ['the client program'] : say`the client program on ${nodeInSentence(node)}`
-  if (operation === undefined) return say`${program} could not start the request`
+  if (operation === undefined) return undefined
   const why = ((frame.last?.facts ?? []) as MapReduceFact[]).find((fact) => fact.kind === 'operationFailed')?.why
   if (!isNodeUp(frame, node) || frame.last?.kind === 'recover' || why?.kind === 'crashed')
     return say`${program} stopped in the middle of the request`
   const timeouts = listHdfsRequestTimeouts(run, request)
   const last = timeouts.at(-1)
   if (last?.silent === NAMENODE && last.step.index === lastStep)
-    return say`${last.waiter} got no reply from the namenode, which every request needs for the file’s metadata`
+    return say`${last.waiter} got no reply from the namenode`
   if (why === undefined) return undefined
   const block = mapReduceClusterOf(frame).namenode.files[command.file]?.at(fieldsOf<typeof why>(why).index ?? -1)
   if (block?.replicas.length && /^(?:lastB|b)lockUn/.test(why.kind))
@@ -84,12 +86,13 @@ function explainSuccess(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
 function formatResult(request: HdfsFileRequest, frame: FinishedHdfsRun['end']): [cell: string, predicate: string] {
   const { command, operation, hasSucceeded } = request
   const size = formatFileSize(resultOf(request).bytes ?? 0)
-  if (hasSucceeded) return command.do === 'read' ? [size, `returns ${size}`] : ['Succeeds', 'succeeds']
-  const write = operation && command.do === 'write' && hdfsWriteResultOf(operation, mapReduceClusterOf(frame).namenode)
+  if (operation === undefined) return ['Never starts', 'never starts']
+  if (hasSucceeded) return command.do === 'read' ? [`Returns ${size}`, `returns ${size}`] : ['Succeeds', 'succeeds']
+  const write = command.do === 'write' && hdfsWriteResultOf(operation, mapReduceClusterOf(frame).namenode)
   if (!write || write.stored_bytes === 0) return ['Fails', 'fails']
   if (write.outcome === 'written') return ['Not confirmed', 'is stored but never confirmed']
   const stored = formatFileSize(write.stored_bytes)
-  return [`Fails at ${stored}`, `fails after ${stored}`]
+  return [`Fails after ${stored}`, `fails after ${stored}`]
 }
 
 const explainResult = (run: FinishedHdfsRun, request: HdfsFileRequest): Sentence | undefined =>
@@ -105,40 +108,32 @@ export function describeHdfsRequest(run: FinishedHdfsRun, request: HdfsFileReque
   return reason ? say`${outcome}, because ${reason}.` : say`${outcome}.`
 }
 
-function explainDuration(
-  run: FinishedHdfsRun,
-  request: HdfsFileRequest,
-  causes: readonly HdfsCause[],
-): Sentence | undefined {
+function explainDuration(run: FinishedHdfsRun, request: HdfsFileRequest, causes: readonly HdfsCause[]): RunEvent[] {
   // A wait does not explain why a request has become faster.
   const isFaster = causes.some(
     ({ without }) => without && Number(numberOfReading(without.reading)) > durationOf(request),
   )
-  if (isFaster) return undefined
-  const timeouts = listTimeoutsOfCauses(run, request, causes)
-  const waiting = describeTimeouts(run, timeouts)
-  const { fault } = timeouts[0] ?? {}
-  const hasLongerTimeout = causes.some(
-    ({ change, repeated }) =>
-      change.settings?.includes('config.timeout_s') &&
-      !listHdfsFileRequests(repeated).some((other) =>
-        listMessagesOfRequest(repeated, other).some(({ lost, to }) => lost && to === fault?.to),
-      ),
-  )
-  if (waiting && hasLongerTimeout && fault?.lost === 'receiverDown')
-    return say`the namenode had not yet marked ${nodeInSentence(fault.to)} dead, so ${waiting}`
-  const { holder } =
-    run.facts('primaryUnavailable')?.find(({ step }) => step.index > request.firstStep && step.index < request.lastStep)
-      ?.fact ?? {}
-  return waiting && holder !== undefined && request.command.do === 'append'
-    ? say`the append timed out, and a new primary had to wait until the lease of ${nodeInSentence(holder)} expired`
-    : waiting
+  const timeouts = isFaster ? [] : listTimeoutsOfCauses(run, request, causes)
+  const lease = run
+    .facts('primaryUnavailable')
+    ?.find(({ step }) => step.index > request.firstStep && step.index < request.lastStep)
+  const waitForLease =
+    lease && timeouts.length > 0 && request.command.do === 'append'
+      ? say`a new primary had to wait until the lease of ${nodeInSentence(lease.fact.holder)} expired`
+      : undefined
+  return [
+    ...eventAt(lease?.step.index, waitForLease),
+    ...eventAt(timeouts[0]?.step.index, describeTimeouts(run, timeouts), true),
+  ]
 }
 
-function measureRequest(run: FinishedHdfsRun, request: HdfsFileRequest, all: readonly HdfsFileRequest[]): HdfsValue[] {
+function measureRequest(
+  run: FinishedHdfsRun,
+  request: HdfsFileRequest,
+  all: readonly HdfsFileRequest[],
+  name: string,
+): HdfsValue[] {
   const { actionIndex, command, operation, hasSucceeded, lastStep } = request
-  const alike = all.filter(({ name }) => name === request.name)
-  const name = `${alike.length > 1 ? `${formatOrdinal(alike.indexOf(request) + 1)} ` : ''}${request.name}`
   const [cell, predicate] = formatResult(request, run.end)
   const present = (causes: readonly HdfsCause[]): Pick<ValueExplanation, 'moment' | 'lostMessage'> => {
     const fault = listTimeoutsOfCauses(run, request, causes)[0]?.fault
@@ -157,11 +152,15 @@ function measureRequest(run: FinishedHdfsRun, request: HdfsFileRequest, all: rea
     isBad: !hasSucceeded,
     isDetail: request !== all.at(-1),
     request: actionIndex,
+    about: 'request',
+    settledStep: lastStep,
     explain: (causes) => ({
       ...present(causes),
       kind: hasSucceeded ? 'requestSucceeded' : 'requestFailed',
-      outcome: `The ${name} ${predicate}`,
-      mechanism: explainResult(run, request),
+      outcome: `The ${name} ${predicate}${hasSucceeded ? formatOtherResult(causes) : ''}`,
+      ...(hasSucceeded
+        ? { detail: explainSuccess(run, request) }
+        : { mechanisms: eventAt(lastStep, explainFailure(run, request)) }),
     }),
   }
   if (!hasSucceeded) return [result]
@@ -172,36 +171,39 @@ function measureRequest(run: FinishedHdfsRun, request: HdfsFileRequest, all: rea
     reading: timeReading(durationOf(request)),
     isDetail: true,
     isNotable: isRetried,
+    settledStep: lastStep,
     request: actionIndex,
     explain: (causes) => ({
       ...present(causes),
       kind: isRetried ? 'requestRetried' : 'requestTime',
       outcome: `The ${name} succeeds after ${formatOutcomeTime(durationOf(request))}${formatInsteadOf(causes)}`,
-      mechanism: explainDuration(run, request, causes),
+      mechanisms: explainDuration(run, request, causes),
     }),
   }
   return [result, duration]
 }
 
-export const measureHdfsRequests = (run: FinishedHdfsRun, requests: readonly HdfsFileRequest[]): HdfsValue[] =>
-  requests.flatMap((request) => measureRequest(run, request, requests))
+export function measureHdfsRequests(run: FinishedHdfsRun, requests: readonly HdfsFileRequest[]): HdfsValue[] {
+  const names = numberRepeatedNames(namesOfItems(requests))
+  return requests.flatMap((request, i) => measureRequest(run, request, requests, names[i] as string))
+}
 
 export function measureDuplicateRecords(run: FinishedHdfsRun, requests: readonly HdfsFileRequest[]): HdfsValue {
-  const repeated = mapReduceClusterOf(run.end).workers.flatMap(({ state }) =>
-    Object.values(state.blocks)
-      .flatMap(({ parts = [] }) => parts.flatMap(({ record }) => record ?? []))
-      .filter((record, i, all) => all.indexOf(record) < i),
+  // The replicas of a block hold a record at the same position, so only another position is a duplicate.
+  const positions = mapReduceClusterOf(run.end).workers.flatMap(({ state }) =>
+    Object.entries(state.blocks).flatMap(([block, { parts = [] }]) =>
+      parts.flatMap(({ record, from }) => (record === null ? [] : { record, position: `${block} ${from}` })),
+    ),
   )
-  const records = distinctItems(repeated)
+  const records = [...Map.groupBy(positions, ({ record }) => record)].flatMap(([record, all]) =>
+    all.some(({ position }) => position !== all[0]?.position) ? record : [],
+  )
   const subject = ['No record is', `Record “rec ${records[0]}” is`][records.length] ?? `${records.length} records are`
-  const explainRetries = (): Sentence | undefined => {
-    const appends = requests.filter(({ command }) => command.do === 'append')
-    const hasTimeout = appends.some((append) => listHdfsRequestTimeouts(run, append).length > 0)
-    if (records.length === 0) return hasTimeout ? undefined : say`no append was retried after a timeout`
-    return hasTimeout
-      ? say`an append timed out after a replica had written the record, and the retry wrote it again`
-      : undefined
-  }
+  const describeRetries = (): RunEvent[] =>
+    requests
+      .filter(({ command }) => command.do === 'append' && records.length > 0)
+      .flatMap((append) => listHdfsRequestTimeouts(run, append))
+      .flatMap(({ step }) => eventAt(step.index, say`an append timed out and was retried`))
   return {
     id: 'duplicateRecords',
     label: 'Duplicate records',
@@ -211,7 +213,7 @@ export function measureDuplicateRecords(run: FinishedHdfsRun, requests: readonly
     explain: () => ({
       kind: records.length > 0 ? 'duplicateRecord' : 'noDuplicateRecord',
       outcome: `${subject} stored more than once`,
-      mechanism: explainRetries(),
+      mechanisms: describeRetries(),
     }),
   }
 }

@@ -1,4 +1,5 @@
 // Whether the stored blocks can be read, and how many replicas they have.
+
 import { greatest } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
@@ -7,9 +8,10 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
-import { nodeInSentence, say } from '../../sentence.ts'
+import { say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { countReading, formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { findUnreadableBlocks } from './blockReads.ts'
 import {
   type BlockWithLiveReplicas,
   canClientUseHdfs,
@@ -18,7 +20,6 @@ import {
   type HdfsValue,
   isHdfsNodeLive,
   listBlocksByLiveReplicas,
-  listHdfsMessages,
 } from './hdfsRun.ts'
 import { describeHdfsRepair } from './maintenanceOutcomes.ts'
 
@@ -40,36 +41,39 @@ export function measureNamenodeAccess({ end }: FinishedHdfsRun): HdfsValue {
       isBad
         ? {
             kind: 'namenodeUnavailable',
-            outcome: 'The client cannot read or write any file',
-            mechanism: say`only the namenode knows where the blocks are, and the client cannot reach it`,
+            redundantAfter: 'requestFailed',
+            outcome: 'The client cannot reach the namenode',
           }
         : { kind: 'namenodeAvailable', outcome: 'The namenode can serve the client' },
   }
 }
 
-export function explainUnavailableBlocks(blocks: Blocks): ValueExplanation | undefined {
-  const lost = blocks.filter(({ live }) => live.length === 0)
-  return (
-    lost[0] && {
-      kind: 'blockUnavailable',
-      outcome: `${nameBlocks(lost, 'is', 'are')} unavailable`,
-      mechanism: say`${describeReplicaLocations(lost[0])}, so the namenode has no live replica to copy`,
-    }
-  )
+export function explainUnreadableBlocks({ end }: FinishedHdfsRun, unreadable: Blocks): ValueExplanation | undefined {
+  const [first] = unreadable
+  if (first === undefined) return undefined
+  if (!isNodeUp(end, NAMENODE)) return { kind: 'namenodeUnavailable', outcome: 'No file can be read' }
+  const files = distinctItems(unreadable.map(({ file }) => file))
+  const subject = unreadable.length > 1 ? `${unreadable.length} blocks` : `Block ${first.id}`
+  return {
+    kind: 'blockUnavailable',
+    outcome: `${subject} of ${files.length > 1 ? `${files.length} files` : first.file} cannot be read`,
+    detail: describeReplicaLocations(first),
+  }
 }
 
-export function measureUnavailableBlocks(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
-  const lost = blocks.filter(({ live }) => live.length === 0)
+export function measureUnreadableBlocks(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
+  const unreadable = findUnreadableBlocks(run, blocks)
   return {
     id: 'unavailableBlocks',
-    label: 'Unavailable blocks',
-    reading: countReading(lost.length),
-    isBad: lost.length > 0,
+    label: 'Blocks that no node can read',
+    about: 'data',
+    reading: countReading(unreadable.length),
+    isBad: unreadable.length > 0,
     explain: (causes) =>
-      explainUnavailableBlocks(blocks) ?? {
+      explainUnreadableBlocks(run, unreadable) ?? {
         kind: 'blocksAvailable',
-        outcome: 'Every block is available',
-        mechanism: describeHdfsRepair(run, causes),
+        outcome: blocks.length > 0 ? 'Every block can be read' : 'No file has a finished block',
+        mechanisms: describeHdfsRepair(run, causes),
       },
   }
 }
@@ -91,7 +95,7 @@ export function measureBlockOutage({ recording, end }: FinishedHdfsRun): HdfsVal
   const { block, recovery, duration_us = 0 } = greatest(outages, (outage) => outage.duration_us) ?? {}
   return {
     id: 'outage',
-    label: 'Longest block outage',
+    label: 'Longest time without a live replica',
     reading: block ? timeReading(duration_us) : textReading('None'),
     isBad: block !== undefined,
     isDetail: true,
@@ -99,8 +103,8 @@ export function measureBlockOutage({ recording, end }: FinishedHdfsRun): HdfsVal
       recovery && {
         explain: () => ({
           kind: 'blockAvailableAgain',
-          outcome: `Block ${block.id} is unavailable ${duration_us > 0 ? `for ${formatOutcomeTime(duration_us)}` : 'briefly'}`,
-          mechanism: say`${describeReplicaLocations(block)}, so no datanode could serve the block until ${nodeInSentence(recovery.node ?? '')} was back`,
+          outcome: `Block ${block.id} had no live replica ${duration_us > 0 ? `for ${formatOutcomeTime(duration_us)}` : 'for a moment'}`,
+          detail: describeReplicaLocations(block),
         }),
       }),
   }
@@ -108,7 +112,6 @@ export function measureBlockOutage({ recording, end }: FinishedHdfsRun): HdfsVal
 
 function explainMissingRepair({ end }: FinishedHdfsRun, { live }: BlockWithLiveReplicas): Sentence | undefined {
   const { length } = mapReduceClusterOf(end).workers.filter(({ name }) => isHdfsNodeLive(end, name))
-  if (!isNodeUp(end, NAMENODE)) return say`only a running namenode can order the copies that replace missing replicas`
   return length > live.length || live.length === 0
     ? undefined
     : say`only ${formatCount(length, 'datanode is', 'datanodes are')} live, and a datanode stores a block at most once`
@@ -121,7 +124,7 @@ export function explainUnderReplication(run: FinishedHdfsRun, blocks: Blocks): V
     lacking[0] && {
       kind: 'underReplicated',
       outcome: `${nameBlocks(lacking, 'has', 'have')} fewer than ${formatCount(replication, 'live replica')}`,
-      mechanism: explainMissingRepair(run, lacking[0]),
+      detail: explainMissingRepair(run, lacking[0]),
     }
   )
 }
@@ -142,7 +145,7 @@ export function measureUnderReplication(run: FinishedHdfsRun, blocks: Blocks): H
         explainUnderReplication(run, blocks) ?? {
           kind: 'replicated',
           outcome: describeFullReplication(run, blocks),
-          mechanism: describeHdfsRepair(run, causes) ?? (causes.length > 0 ? undefined : describePipelines(run)),
+          mechanisms: describeHdfsRepair(run, causes),
         }
       )
     },
@@ -155,26 +158,16 @@ function describeFullReplication({ scenario }: FinishedHdfsRun, blocks: Blocks):
   return `Every block has ${hasSurplus ? 'at least ' : ''}${formatCount(replication, 'live replica')}`
 }
 
-const describePipelines = ({ recording, scenario }: FinishedHdfsRun): Sentence | undefined =>
-  scenario.config.replication > 1 && listHdfsMessages(recording.messages, 'copy').length === 0
-    ? say`the write pipeline passed each block from one datanode to the next, and the acks came back to the writer`
-    : undefined
-
 export function measureFewestReplicas(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
   const { replication } = run.scenario.config
-  const value = { id: 'fewestReplicas', label: 'Fewest live replicas' }
+  const value = { id: 'fewestReplicas', label: 'Fewest live replicas of a block' }
   if (blocks[0] === undefined) return { ...value, reading: textReading('No blocks') }
   const { live, replicas } = blocks[0]
   const isNotable = replication !== (run.originalScenario ?? run.scenario).config.replication
-  const explain: HdfsValue['explain'] = (causes) => {
-    const repair = describeHdfsRepair(run, [])
-    const tolerance = `so a block tolerates ${replication > 1 ? formatCount(replication - 1, 'datanode failure') : 'no datanode failure'}`
-    return {
-      kind: 'crashTolerance',
-      outcome: `${describeFullReplication(run, blocks)}${formatInsteadOf(causes)}`,
-      mechanism: say`the replication factor is ${replication}, ${repair ? say`and ${repair}` : tolerance}`,
-    }
-  }
+  const explain: HdfsValue['explain'] = (causes) => ({
+    kind: 'crashTolerance',
+    outcome: `${describeFullReplication(run, blocks)}${formatInsteadOf(causes)}`,
+  })
   return {
     ...value,
     reading: countReading(live.length),
@@ -191,7 +184,7 @@ export function measureRackTolerance({ end }: FinishedHdfsRun, blocks: Blocks): 
   const exposed = blocks.filter((block) => listRacks(block).length === 1)
   return {
     id: 'blocksInOneRack',
-    label: 'Blocks in one rack',
+    label: 'Blocks that are in only one rack',
     reading: countReading(exposed.length),
     isDetail: true,
     explain: () =>
@@ -199,12 +192,11 @@ export function measureRackTolerance({ end }: FinishedHdfsRun, blocks: Blocks): 
         ? {
             kind: 'rackExposed',
             outcome: `${nameBlocks(exposed, 'does', 'do')} not survive a rack failure`,
-            mechanism: say`only rack ${listRacks(exposed[0]).join()} has a live replica of ${exposed[0].id}`,
+            detail: say`only rack ${listRacks(exposed[0]).join()} has a live replica of ${exposed[0].id}`,
           }
         : {
             kind: 'rackTolerated',
             outcome: 'Every available block survives a rack failure',
-            mechanism: say`the namenode has placed the replicas of each block in at least two racks`,
           },
   }
 }

@@ -65,7 +65,7 @@ export function explainUserPlacement(placement: UserPlacement) {
   const { task, worker, isLocal } = placement
   return {
     outcome: `Map task ${task} reads ${formatRead(placement)}`,
-    mechanism: say`worker ${nodeInSentence(worker)} ${isLocal ? 'stores' : 'has no replica of'} split ${task}. ${describeChoiceOfMaster(placement)}`,
+    detail: say`worker ${nodeInSentence(worker)} ${isLocal ? 'stores' : 'has no replica of'} split ${task}. ${describeChoiceOfMaster(placement)}`,
   }
 }
 

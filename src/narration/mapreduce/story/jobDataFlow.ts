@@ -1,4 +1,5 @@
 // The values that say how much data a finished job has moved, and where.
+
 import { greatest, group } from 'd3-array'
 import { formatCountWithSeparators as count } from '../../../engine/text/plural.ts'
 import { keyAsText } from '../../../protocols/mapreduce/data/keys.ts'
@@ -7,12 +8,14 @@ import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { Cause } from '../../story/labStory.ts'
 import { countReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { countLocalReads } from '../placement/taskPlacements.ts'
 import { explainUserPlacement } from '../placement/userPlacement.ts'
 import { findLastUserPlacement } from './jobLastChange.ts'
 import { type JobStatement, subjectsOfReducedKey } from './jobResult.ts'
 import {
   type FinishedJobRun,
+  findTimerOfAttempt,
   formatReducedKey,
   formatReducedValues,
   type JobValue,
@@ -51,12 +54,11 @@ export function measureDataFlowOfJob(run: FinishedJobRun): JobValue[] {
     createCountValue('bytesShuffled', 'Bytes shuffled', countReading(bytes)),
     createCountValue('outputFiles', 'Output files', countReading(files), (causes) => ({
       outcome: `The job writes ${count(files, 'output file')}${formatInsteadOf(causes)}`,
-      mechanism: reduces.length > 0 ? [`each reducer writes its own file${describePartitioning(run)}`] : undefined,
+      detail: reduces.length > 0 ? [`each reducer writes its own file${describePartitioning(run)}`] : undefined,
     })),
     createCountValue('outputPairs', 'Output pairs', countReading(rows)),
     createCountValue('emptyMapTasks', 'Empty map tasks', countReading(empty), () => ({
       outcome: `${empty} of ${count(maps.length, 'map task')} ${empty === 1 ? 'gets' : 'get'} no line`,
-      mechanism: empty > 0 ? ['a line belongs to the split in which it starts'] : undefined,
     })),
   ]
 }
@@ -64,16 +66,15 @@ export function measureDataFlowOfJob(run: FinishedJobRun): JobValue[] {
 function explainCombining(run: FinishedJobRun, causes: JobCauses): Omit<JobStatement, 'outcome'> {
   const cause = causes.find(({ change }) => change.settings?.includes('config.combiner'))
   if (cause === undefined) return {}
-  const reason = run.scenario.config.combiner
-    ? 'the combiner merges the pairs of a key within each map task'
-    : 'no combiner merges the pairs of a key'
   const oldKeys = summarizeJobRun(cause.repeated).keys
   for (const key of summarizeJobRun(run).keys.slice(0, MAX_COMPARED_KEYS)) {
     const [list, oldList] = [key, oldKeys.find((other) => other.key === key.key) ?? key].map(formatReducedValues)
-    const mechanism = `${reason}, so ${formatReducedKey(key)} gets ${list} instead of ${oldList}`
-    if (list !== oldList) return { mechanism: [mechanism], subjects: subjectsOfReducedKey(key) }
+    if (list === oldList) continue
+    const step = findTimerOfAttempt(run, 'worked', key.reducer.id)?.index
+    const mechanisms = eventAt(step, [`reduce got ${list} instead of ${oldList} for ${formatReducedKey(key)}`])
+    return { mechanisms, subjects: subjectsOfReducedKey(key) }
   }
-  return { mechanism: [reason] }
+  return {}
 }
 
 function describePartitioning(run: FinishedJobRun): string {
@@ -106,12 +107,18 @@ export function measureLocalReads(run: FinishedJobRun): JobValue[] {
     const remote = attempts[task]
     return {
       outcome: `${local} of ${count(placed, 'map task')} read locally${formatInsteadOf(causes)}`,
-      mechanism: remote
+      detail: remote
         ? say`the master placed map task ${task} on ${nodeInSentence(remote.worker)}, which had no replica of split ${task}`
         : ['the master found a free slot beside a replica of every split'],
     }
   }
   // A user's fault moves a task only by chance, which is not worth a conclusion.
   const isTold = run.changes.length === 0
-  return [createCountValue('localReads', 'Local reads', countReading(local, placed), isTold ? describe : undefined)]
+  const value = createCountValue(
+    'localReads',
+    'Map tasks that read locally',
+    countReading(local, placed),
+    isTold ? describe : undefined,
+  )
+  return [{ ...value, namesItsCause: byUser !== undefined }]
 }

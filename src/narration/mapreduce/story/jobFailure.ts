@@ -2,7 +2,6 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
-import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { isJobRunning } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceFact } from '../../../protocols/mapreduce/facts.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
@@ -10,31 +9,24 @@ import { formatJobFailure, type JobFailure, rootCauseOfFailure } from '../../../
 import { formatMapReduceTask } from '../../../protocols/mapreduce/text/taskNames.ts'
 import { doesChangeDisconnect } from '../../causes/faultTargets.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
-import { nodeInSentence, say } from '../../sentence.ts'
+import { say } from '../../sentence.ts'
 import { findLastStepWithMilestone, jobNodeInSentence } from '../../story/jobFaults.ts'
 import type { Cause, ValueExplanation } from '../../story/labStory.ts'
 import { type FinishedJobRun, summarizeJobRun } from './jobSummary.ts'
 
-type JobMechanism = Pick<ValueExplanation, 'mechanism' | 'lostMessage'>
+type JobMechanism = Pick<ValueExplanation, 'detail' | 'lostMessage'>
 
 export const isBlockFailure = (failure: JobFailure): failure is JobFailure & { file: string; index: number } =>
   failure.kind === 'blockUnavailable' || failure.kind === 'blockUnreadable'
 
-/** Returns why a job that has not failed can make no more progress, or undefined if it can. */
-export function explainBlockedJob(run: FinishedJobRun): Sentence | undefined {
-  const { client, master, job, wasted } = summarizeJobRun(run)
-  const [masterName, clientName] = [jobNodeInSentence(MAPREDUCE_MASTER), jobNodeInSentence(MAPREDUCE_CLIENT)]
-  if (isJobRunning({ master })) {
-    if (isNodeCrashed(run.end, MAPREDUCE_MASTER))
-      return say`${masterName} no longer assigns or tracks tasks, and no other node can take over`
-    const lost = wasted.find(({ state, attempt, task }) => state === 'lost' && attempt >= task.earlier)
-    return lost && run.scenario.without?.includes('tick.rerun')
-      ? say`re-execution is turned off, so no worker takes over ${formatMapReduceTask(lost.task.id)} from ${nodeInSentence(lost.worker)}`
-      : undefined
-  }
-  const next = job?.chain ? 'the next job of the chain' : 'the job'
-  if (isNodeCrashed(run.end, MAPREDUCE_CLIENT)) return say`${clientName} never submits ${next}`
-  return client.phase === 'waiting' ? say`${clientName} waits for a notification from ${masterName}` : undefined
+/** Whether a job that has not failed can make no more progress. */
+export function isJobBlocked(run: FinishedJobRun): boolean {
+  const { client, master, wasted } = summarizeJobRun(run)
+  if (!isJobRunning({ master })) return isNodeCrashed(run.end, MAPREDUCE_CLIENT) || client.phase === 'waiting'
+  const hasLostTask = wasted.some(({ state, attempt, task }) => state === 'lost' && attempt >= task.earlier)
+  return (
+    isNodeCrashed(run.end, MAPREDUCE_MASTER) || (hasLostTask && run.scenario.without?.includes('tick.rerun') === true)
+  )
 }
 
 /** Returns the step at which the master or the client has given up. */
@@ -52,8 +44,8 @@ export function explainFailureOfJob(run: FinishedJobRun, failure: JobFailure, ca
   if (cause.kind !== 'taskFailed')
     return describeSymptom(run, rootCauseOfFailure(cause), job?.why ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT, causes)
   const { worker = '' } = wasted.findLast(({ task, why }) => task.id === cause.task && why) ?? {}
-  const { mechanism = [], lostMessage } = describeSymptom(run, rootCauseOfFailure(cause), worker, causes)
-  return { mechanism: say`${formatMapReduceTask(cause.task)} failed ${cause.times} times: ${mechanism}`, lostMessage }
+  const { detail = [], lostMessage } = describeSymptom(run, rootCauseOfFailure(cause), worker, causes)
+  return { detail: say`${formatMapReduceTask(cause.task)} failed ${cause.times} times: ${detail}`, lostMessage }
 }
 
 /** @param observer the node that has reported the failure. */
@@ -66,7 +58,7 @@ function describeSymptom(
   const { steps, messages } = run.recording
   const end = findFailureOfJob(run)?.index ?? steps.length
   const describeSilence = (node: Address): JobMechanism => ({
-    mechanism: say`${jobNodeInSentence(observer)} got no reply from ${jobNodeInSentence(node)}`,
+    detail: say`${jobNodeInSentence(observer)} got no reply from ${jobNodeInSentence(node)}`,
     lostMessage: messages.findLast(({ from, to, lost, endStep }) => {
       return lost && from === observer && to === node && endStep <= end
     })?.id,
@@ -74,14 +66,14 @@ function describeSymptom(
   if (cause.kind === 'noAnswer') return describeSilence(cause.node)
   if (cause.kind === 'crashed')
     return {
-      mechanism:
+      detail:
         cause.node === MAPREDUCE_MASTER
-          ? ['a master that starts again cannot resume its job, so it aborts the job']
+          ? ['the restarted master could not resume the job and aborted it']
           : say`${jobNodeInSentence(cause.node)} did not finish writing the input to HDFS`,
     }
   if (cause.kind === 'noWorkers')
-    return { mechanism: ['the master missed the heartbeats of every worker and marked all of them dead'] }
-  if (!isBlockFailure(cause)) return { mechanism: [formatJobFailure(cause)] }
+    return { detail: ['the master missed the heartbeats of every worker and marked all of them dead'] }
+  if (!isBlockFailure(cause)) return { detail: [formatJobFailure(cause)] }
   // A read that times out reports an unreadable block, even if it has never learned where the block is.
   const lastEvent = steps
     .filter(({ node, index }) => node === observer && index <= end)
@@ -95,7 +87,7 @@ function describeSymptom(
   const hasWaitedForNamenode = lastEvent?.kind === 'timedOut' && lastEvent.waitingFor === NAMENODE
   if (hasWaitedForNamenode && (isDisconnected(NAMENODE) || !holders.some(isDisconnected)))
     return describeSilence(NAMENODE)
-  if (holders.length === 0) return { mechanism: [formatJobFailure(cause)] }
+  if (holders.length === 0) return { detail: [formatJobFailure(cause)] }
   const data = blocks.length > 1 ? `a block of ${cause.file}` : cause.file
-  return { mechanism: say`it could not read ${data}, which is stored only on ${nodesInSentence(holders)}` }
+  return { detail: say`it could not read ${data}, which is stored only on ${nodesInSentence(holders)}` }
 }

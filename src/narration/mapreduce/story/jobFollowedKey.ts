@@ -12,6 +12,7 @@ import type { StoryStep } from '../../story/labStory.ts'
 import { explainCutLine } from './jobCutLine.ts'
 import {
   type FinishedJobRun,
+  findTimerOfAttempt,
   formatReducedKey,
   formatReducedValues,
   partsOfMapTask,
@@ -72,13 +73,8 @@ export function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
   const source = sources.find(isEarly) ?? sources[0]
   const map = source && job?.maps[source.map]
   if (!source || !map?.report) return []
-  const findTimer = (name: string, attempt: string) =>
-    run.recording.steps.find(({ kind, input }) => {
-      const timer = input as { kind: string; attempt: string }
-      return kind === 'timer' && timer.kind === name && timer.attempt === attempt
-    })
   const mapAttempt = formatAttemptId('map', source.map, source.attempt)
-  const reduced = findTimer('worked', reducer.id)
+  const reduced = findTimerOfAttempt(run, 'worked', reducer.id)
   const [key, values] = [formatReducedKey(followed), formatReducedValues(followed)]
   const task = `Map task ${source.map}`
   const { outputRecords: emitted, combineInputRecords, combineOutputRecords: combined } = map.report
@@ -91,7 +87,7 @@ export function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
         : say`The combiner merges pairs with the same key, to save traffic. ${task} ${mark(`combines ${emitted} pairs into ${combined}`)}.`
   const rerun = explainMapRerun(map, source.attempt)
   const wordPair = say`${mark(`(${key}, 1)`)} ${['once', 'twice'][source.size - 1] ?? `${source.size} times`}`
-  const mapped = findTimer('mapped', mapAttempt)?.index
+  const mapped = findTimerOfAttempt(run, 'mapped', mapAttempt)?.index
   const finished = rerun && mapped ? listFinishedReducers(run, mapped) : []
   const sequel =
     explainFinishedReducers(finished) ??
@@ -108,7 +104,7 @@ export function followKeyThroughJob(run: FinishedJobRun): StoryStep[] {
           : say`${task} ${mark(`emits ${count(emitted, 'pair')}`)} for its split. The key of a pair, such as ${key}, decides which reducer gets the pair.`,
     ],
     [
-      findTimer('worked', mapAttempt)?.index,
+      findTimerOfAttempt(run, 'worked', mapAttempt)?.index,
       hasCombiner ? 'Combine' : 'No combiner',
       partsOfMapTask(source.map),
       hasCombiner

@@ -49,14 +49,14 @@ function describeAddedWorker(run: FinishedJobRun, node: Address, isAfterJob: boo
   if (tasks.length === 0)
     return {
       outcome: `The new worker ${node} gets no task`,
-      mechanism: [isAfterJob ? 'the job had already finished' : 'the master placed every task on another worker'],
+      detail: [isAfterJob ? 'the job had already finished' : 'the master placed every task on another worker'],
     }
   const isRemote = tasks.some(({ attempts }) =>
     attempts.some(({ worker, locality }) => worker === node && locality !== null && locality !== 'node'),
   )
   const outcome = `The new worker ${node} runs ${formatMapReduceTasks(distinctItems(tasks.map(({ id }) => id)))}`
   return isRemote
-    ? { outcome: `${outcome}. It reads its input over the network`, mechanism: ['it joined with an empty disk'] }
+    ? { outcome: `${outcome}. It reads its input over the network`, detail: ['it joined with an empty disk'] }
     : { outcome }
 }
 
@@ -72,12 +72,12 @@ function describeLastAction(run: FinishedJobRun, isOutputSafe: boolean): JobStat
   if (action.do === 'crash' && isOutputSafe)
     return {
       outcome: `The crash of ${name} loses no result`,
-      mechanism: ['the job had already finished, and each output file still has a live replica in HDFS'],
+      detail: ['the job had already finished, and each output file still has a live replica in HDFS'],
     }
   if (action.do !== 'slow' && action.do !== 'recover') return undefined
   return {
     outcome: `The ${ACTION_NOUNS[action.do]} of ${name} changes no task`,
-    mechanism: ['the job had already finished'],
+    detail: ['the job had already finished'],
   }
 }
 
@@ -93,19 +93,19 @@ function describeOpeningPlacements({
   if (!areEqualAsJson(scenario.config, builtIn?.config) || maps.some(({ read }) => read !== 'local')) return undefined
   return {
     outcome: `The map tasks ran on ${formatTruncatedList(distinctItems(maps.map(({ worker }) => worker)))}`,
-    mechanism: ['the master placed each task on a worker that stores its split, so no input crossed the network'],
+    detail: ['the master placed each task on a worker that stores its split, so no input crossed the network'],
   }
 }
 
 export function measureLastChangeOfJob(run: FinishedJobRun, isOutputSafe: boolean): JobValue[] {
   const { action, step } = run.changes.at(-1) ?? {}
-  // No earlier change can alter the reading, so none is blamed for the result of the last change.
   const createValue = (id: string, label: string, text: string, statement: JobStatement): JobValue => ({
     id,
     label,
     reading: textReading(text),
     isDetail: true,
     request: step?.action,
+    namesItsCause: true,
     explain: () => ({ kind: 'jobDone', ...statement }),
   })
   const placement = findLastUserPlacement(run)
@@ -120,5 +120,5 @@ export function measureLastChangeOfJob(run: FinishedJobRun, isOutputSafe: boolea
   const statement = describeLastAction(run, isOutputSafe)
   if (statement === undefined || action === undefined || step?.action === undefined) return []
   const text = `${ACTION_NOUNS[action.do]} of ${step.node}`
-  return [createValue(`lastAction:${run.idOfAction(step.action)}`, 'Last action', capitalize(text), statement)]
+  return [createValue(`lastAction:${run.idOfAction(step.action)}`, 'Your last action', capitalize(text), statement)]
 }

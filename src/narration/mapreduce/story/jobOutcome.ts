@@ -1,9 +1,12 @@
 // The values that say whether a job has succeeded, and when.
+
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { isViolation } from '../../../engine/run/violations.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { formatCount } from '../../../engine/text/plural.ts'
 import { listJobWarnings, mapReduceProperties } from '../../../protocols/mapreduce/properties.ts'
 import { findCombinerOutputMismatch } from '../../../protocols/mapreduce/user-functions/combinerMismatch.ts'
+import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { listHdfsFileRequests } from '../../hdfs/story/fileRequests.ts'
 import { measureHdfsRequests } from '../../hdfs/story/requestOutcomes.ts'
 import {
@@ -14,8 +17,9 @@ import {
 } from '../../story/jobFaults.ts'
 import type { Cause, StoryValue, ValueExplanation } from '../../story/labStory.ts'
 import { countReading, formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { measureDataFlowOfJob, measureLocalReads } from './jobDataFlow.ts'
-import { explainBlockedJob, explainFailureOfJob, findFailureOfJob } from './jobFailure.ts'
+import { explainFailureOfJob, findFailureOfJob, isJobBlocked } from './jobFailure.ts'
 import { measureLastChangeOfJob } from './jobLastChange.ts'
 import { measureOutputOfJob } from './jobOutputAccess.ts'
 import { explainTimeOfJob } from './jobRecovery.ts'
@@ -47,13 +51,17 @@ export function measureOutcomeOfJob(run: FinishedJobRun): StoryValue<FinishedJob
       isBad: status.isBad && mapsDone < maps,
     },
     ...(isTimeFirst ? dataFlow : []),
-    ...output.filter(({ isBad }) => !isBad),
     ...(isPlacedByUser ? [] : localReads),
+    ...output.filter(({ isBad }) => !isBad),
     {
       id: 'wastedAttempts',
       label: 'Wasted task attempts',
       reading: countReading(wasted.length),
       isDetail: true,
+      explain: (causes) => ({
+        kind: 'jobDone',
+        outcome: `${isDone ? 'The job finishes with' : 'The job has'} ${formatCount(wasted.length, 'wasted task attempt')}${formatInsteadOf(causes)}`,
+      }),
       // A live worker is drawn with its current task, which need not be the wasted one.
       evidence: distinctItems(wasted.map(({ worker }) => worker)).filter(
         (worker) => isDone || isNodeCrashed(run.end, worker),
@@ -93,36 +101,37 @@ function measureStatus(run: FinishedJobRun): JobValue {
   const status = (text: string, isBad: boolean, explain?: JobValue['explain']): JobValue => ({
     id: 'job',
     label: 'Job',
+    about: 'request',
+    settledStep: (isDone ? findJobEnd(run) : findFailureOfJob(run))?.index,
     reading: textReading(text),
     isBad,
     explain,
   })
   if (isDone) {
     if (isOutputWrong(run))
-      return status('Wrong output', true, () => ({ kind: 'outputWrong', ...describeWrongOutput(run) }))
+      return status('Gives wrong output', true, () => ({ kind: 'outputWrong', ...describeWrongOutput(run) }))
     if (listJobWarnings(client).length > 0)
-      return status('May be wrong', true, () => ({ kind: 'jobDone', ...describeNumericText(run) }))
+      return status('May give wrong output', true, () => ({ kind: 'jobDone', ...describeNumericText(run) }))
     // After a fault that the job has survived, its time says more than its result.
     const isTold = !hasFaultInScript(run) || findLastStepWithMilestone(run, 'rerunJob') !== undefined
     const explain: JobValue['explain'] = (causes) => ({ kind: 'jobDone', ...explainSuccess(run, causes) })
-    return status(isKnownCorrect(run) ? 'Correct' : 'Finishes', false, isTold ? explain : undefined)
+    return status(isKnownCorrect(run) ? 'Gives the correct output' : 'Finishes', false, isTold ? explain : undefined)
   }
   const failure = client.why ?? job?.why
   if (failure)
-    return status('Fails', true, (causes) => ({
-      kind: 'jobFailed',
-      outcome: 'The job fails',
-      ...explainFailureOfJob(run, failure, causes),
-    }))
+    return status('Fails', true, (causes) => {
+      const { detail, lostMessage } = explainFailureOfJob(run, failure, causes)
+      const mechanisms = eventAt(findFailureOfJob(run)?.index, detail)
+      return { kind: 'jobFailed', outcome: 'The job fails', mechanisms, lostMessage }
+    })
   if (client.phase === 'idle')
     return status('Not started', hasFaultInScript(run), () => ({
       kind: 'jobNotStarted',
       outcome: 'No task has run',
-      mechanism: ['the client has not submitted the job'],
+      detail: ['the client has not submitted the job'],
     }))
-  const mechanism = explainBlockedJob(run)
-  return mechanism
-    ? status('Blocked', true, () => ({ kind: 'jobBlocked', outcome: 'The job cannot finish', mechanism }))
+  return isJobBlocked(run)
+    ? status('Cannot finish', true, () => ({ kind: 'jobBlocked', outcome: 'The job cannot finish' }))
     : status('Running', false, () => ({
         kind: 'jobRunning',
         outcome: `The job is still running after ${formatOutcomeTime(run.end.now_us)}`,
@@ -130,26 +139,25 @@ function measureStatus(run: FinishedJobRun): JobValue {
 }
 
 function explainSuccess(run: FinishedJobRun, causes: readonly Cause<FinishedJobRun>[]): JobStatement {
-  if (findLastStepWithMilestone(run, 'rerunJob'))
-    return {
-      outcome: describeSuccess(run),
-      mechanism: ['the client submitted the job again, and all its tasks ran from the start'],
-    }
-  if (!causes.some(({ repeated }) => isOutputWrong(repeated))) return describeJobResult(run)
-  return {
-    outcome: 'The output matches a sequential run',
-    mechanism: run.scenario.config.combiner ? undefined : ['reduce gets all original values of each key'],
+  const rerun = findLastStepWithMilestone(run, 'rerunJob')
+  if (rerun) {
+    const mechanisms = eventAt(rerun.index, [
+      'the client submitted the job again, and all its tasks ran from the start',
+    ])
+    return { outcome: describeSuccess(run), mechanisms }
   }
+  if (causes.some(({ repeated }) => isOutputWrong(repeated))) return { outcome: 'The output matches a sequential run' }
+  return causes.length > 0 ? { outcome: describeSuccess(run) } : describeJobResult(run)
 }
 
 function measureTime(run: FinishedJobRun): JobValue {
   const { isDone } = summarizeJobRun(run)
   const end = isDone ? findJobEnd(run) : findFailureOfJob(run)
-  const value = { id: 'jobTime', label: 'Ends after' }
-  if (end === undefined) return { ...value, reading: textReading('No end') }
+  const value = { id: 'jobTime', label: 'Time of the job', settledStep: end?.index }
+  if (end === undefined) return { ...value, reading: textReading('Never ends') }
   const time = formatOutcomeTime(end.time_us)
   // The time at which a job has failed is no number to compare with.
-  if (!isDone) return { ...value, reading: textReading(`${time} (fails)`) }
+  if (!isDone) return { ...value, reading: textReading(`Fails after ${time}`) }
   return {
     ...value,
     reading: timeReading(end.time_us),
@@ -157,7 +165,7 @@ function measureTime(run: FinishedJobRun): JobValue {
       const comparison = formatInsteadOfJobEnd(run, causes)
       const outcome = `${describeSuccess(run)} after ${time}${comparison}`
       if (causes.length > 0 || comparison) {
-        return { kind: 'jobDone', outcome, mechanism: explainTimeOfJob(run, causes) }
+        return { kind: 'jobDone', outcome, mechanisms: explainTimeOfJob(run, causes) }
       }
       const result = describeJobResult(run, 'It')
       return { ...result, kind: 'jobDone', outcome: `${outcome}. ${result.outcome}` }

@@ -1,23 +1,22 @@
 // The values that say whether the client can use the output of a finished job.
-import { isNodeCrashed } from '../../../engine/kernel/world.ts'
-import { namesOfItems } from '../../../engine/text/collections.ts'
+
+import { idsOfItems, namesOfItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { blocksOfOutputFile } from '../../../protocols/mapreduce/cluster.ts'
-import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
-import { nodesInSentence } from '../../nodesInSentence.ts'
-import { say } from '../../sentence.ts'
+import { findUnreadableBlocks } from '../../hdfs/story/blockReads.ts'
+import { listBlocksByLiveReplicas } from '../../hdfs/story/hdfsRun.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
 import { type FinishedJobRun, type JobValue, summarizeJobRun } from './jobSummary.ts'
 
-/** Returns the block of the output that has the fewest live replicas. A deleted file has no holders. */
+/** Returns the block of the output that has the fewest live replicas. A deleted file has no replicas. */
 export function findWeakestOutputBlock(run: FinishedJobRun) {
   const { job, namenode, workers } = summarizeJobRun(run)
   return [...(job?.reduces.keys() ?? [])]
     .flatMap((file) =>
       (blocksOfOutputFile(namenode, file) ?? [{ id: '' }]).map(({ id }) => {
         const holders = workers.filter(({ state }) => state.blocks[id])
-        return { file, holders: namesOfItems(holders), live: namesOfItems(holders.filter(({ isUp }) => isUp)) }
+        return { file, live: namesOfItems(holders.filter(({ isUp }) => isUp)) }
       }),
     )
     .sort((a, b) => a.live.length - b.live.length)[0]
@@ -25,54 +24,57 @@ export function findWeakestOutputBlock(run: FinishedJobRun) {
 
 export function measureOutputOfJob(run: FinishedJobRun): JobValue[] {
   const weakest = findWeakestOutputBlock(run)
-  const { file = 0, holders = [], live = [] } = weakest ?? {}
-  const isLost = weakest !== undefined && live.length === 0
-  const isUnreadable = isLost || isNodeCrashed(run.end, NAMENODE)
-  const isNotified = summarizeJobRun(run).client.phase === 'done'
+  const { file = 0, live = [] } = weakest ?? {}
+  const { namenode, job, client } = summarizeJobRun(run)
+  const blocksOfFiles = Array.from(job?.reduces.keys() ?? [], (i) => blocksOfOutputFile(namenode, i))
+  const ids = new Set(idsOfItems(blocksOfFiles.flatMap((blocks) => blocks ?? [])))
+  const stored = listBlocksByLiveReplicas(run.end).filter(({ id }) => ids.has(id))
+  const unreadableIds = new Set(idsOfItems(findUnreadableBlocks(run, stored)))
+  // A deleted file has no blocks.
+  const unreadable = blocksOfFiles.flatMap((blocks, i) => (blocks?.every(({ id }) => !unreadableIds.has(id)) ? [] : i))
+  const isNotified = client.phase === 'done'
+  const subjectOfLoss =
+    unreadable.length === blocksOfFiles.length
+      ? 'The output'
+      : unreadable.length > 1
+        ? `${unreadable.length} output files`
+        : `Output file ${unreadable[0]}`
   const readable: JobValue = {
     id: 'outputReadable',
-    label: 'Output in HDFS',
-    reading: textReading(isUnreadable ? 'Unreadable' : 'Readable'),
-    isBad: isUnreadable,
+    label: 'Output files that no node can read',
+    about: 'data',
+    reading: countReading(unreadable.length),
+    isBad: unreadable.length > 0,
     isDetail: true,
     explain: () =>
-      isUnreadable
-        ? {
-            kind: 'outputUnavailable',
-            outcome: `${isLost ? `Output file ${file}` : 'The output'} of the finished job cannot be read`,
-            mechanism: !isLost
-              ? ['no reader can get the block locations from the namenode']
-              : holders.length > 0
-                ? say`the file is stored only on ${nodesInSentence(holders)}`
-                : ['the file has been deleted from HDFS'],
-          }
+      unreadable.length > 0
+        ? { kind: 'outputUnavailable', outcome: `${subjectOfLoss} of the finished job cannot be read` }
         : { kind: 'jobDone', outcome: 'The output of the finished job can be read' },
   }
   const notified: JobValue = {
     id: 'clientNotified',
-    label: 'Client notified',
+    label: 'The client learns of the end',
+    about: 'stuckWork',
     reading: textReading(isNotified ? 'Yes' : 'No'),
     isBad: !isNotified,
     isDetail: true,
     explain: () => ({
       kind: isNotified ? 'jobDone' : 'clientNotNotified',
       outcome: `The client ${isNotified ? 'learns' : 'never learns'} that the job has finished`,
-      mechanism: isNotified ? undefined : ['no notification from the master reached the client'],
     }),
   }
   const { replication } = run.scenario.config
-  const subject = live.length < replication ? `output file ${file}` : 'each output file'
+  const subject = live.length < replication ? `output file ${file} with` : 'each output file with at least'
   const explainReplicas: JobValue['explain'] = (causes) => ({
     kind: 'jobDone',
-    outcome: `The finished job leaves ${subject} with ${formatCount(live.length, 'live replica')}${formatInsteadOf(causes)}`,
-    mechanism: live.length < replication ? undefined : [`the replication factor of HDFS is ${replication}`],
+    outcome: `The finished job leaves ${subject} ${formatCount(live.length, 'live replica')}${formatInsteadOf(causes)}`,
   })
   const replicas: JobValue = {
     id: 'outputReplicas',
-    label: 'Fewest output replicas',
+    label: 'Fewest live replicas of an output block',
     reading: countReading(live.length),
     isDetail: true,
-    ...(live.length < (run.originalScenario ?? run.scenario).config.replication && { explain: explainReplicas }),
+    explain: explainReplicas,
   }
   return [readable, notified, ...(weakest ? [replicas] : [])]
 }

@@ -20,14 +20,6 @@ export type JobStatement = Omit<ValueExplanation, 'kind'>
 
 const MAX_EXAMPLE_LENGTH = 40
 
-/** Why the output is wrong if the user disables or replaces a line of the pseudocode. */
-const MUTATION_EFFECTS: Readonly<Record<string, string>> = {
-  'schedule.barrier': 'without the barrier, a reducer starts to reduce before it has the output of every map task',
-  'map.finish': 'a map task stops at the end of its split, in the middle of a line',
-  'map.combine': 'the combiner averages the values of a key, so the reducers no longer add up the original values',
-  'reduce.sort': 'without sorting, the values of a key are not grouped, so the key is reduced several times',
-}
-
 /** Returns ", such as …" with the first pair that the key's reducer wrote, or nothing if that pair is too long. */
 export function formatExampleOfOutput(key: ReducedKey | undefined): string {
   const [pair] = parsePairs(key?.reducer.output ?? '')
@@ -48,12 +40,12 @@ export function describeJobResult(run: FinishedJobRun, subject = 'The job'): Job
   if (job?.reduces.length === 0)
     return {
       outcome: `The map tasks write ${count(pairs, 'line')} straight to HDFS`,
-      mechanism: ['the job has no reducers and needs no shuffle'],
+      detail: ['the job has no reducers and needs no shuffle'],
     }
   if (pairs === 0)
     return {
       outcome: 'The output is empty',
-      mechanism: [`map emitted no pairs for the ${count(lines, 'line')} of its input`],
+      detail: [`map emitted no pairs for the ${count(lines, 'line')} of its input`],
     }
   if (jobs.length > 1)
     return {
@@ -63,19 +55,18 @@ export function describeJobResult(run: FinishedJobRun, subject = 'The job'): Job
     ? `${subject} counts ${count(pairs, 'word')} and finds ${count(rows, 'different word')}`
     : `${subject} writes ${count(rows, 'output pair')} for the ${count(pairs, 'pair')} that map emitted`
   if (!isWordCount && keys.length === pairs && rows === pairs)
-    return { outcome, mechanism: ['no two pairs have the same key'] }
+    return { outcome, detail: ['no two pairs have the same key'] }
   if (first === undefined || first.values.length === 1) return { outcome: `${outcome}${formatExampleOfOutput(first)}` }
   const [key, values, { task }] = [formatReducedKey(first), formatReducedValues(first), first.reducer]
   const subjects = subjectsOfReducedKey(first)
   if (prerecordedJobOf(run.scenario.config) !== undefined)
     return {
       outcome: `${outcome}. Reducer ${task} reads the ${count(first.values.length, 'pair')} of ${key} one after another`,
-      mechanism: ['the shuffle sorts the pairs by key'],
       subjects,
     }
   return {
     outcome: `${outcome}. ${isSum ? `The total of ${key} is ${first.total}` : `Reduce gets ${values} for ${key}`}`,
-    mechanism: [`the shuffle brings ${isSum ? `its values ${values}` : 'all values of this key'} to reducer ${task}`],
+    detail: [`the shuffle brings ${isSum ? `its values ${values}` : 'all values of this key'} to reducer ${task}`],
     subjects,
   }
 }
@@ -84,8 +75,7 @@ export function describeJobResult(run: FinishedJobRun, subject = 'The job'): Job
 export function describeNumericText(run: FinishedJobRun): JobStatement {
   const example = formatExampleOfOutput(summarizeJobRun(run).keys[0])
   return {
-    outcome: `The output${example && `${example},`} may be wrong`,
-    mechanism: ['map emits a number as a string, and the operator + joins strings instead of adding them'],
+    outcome: `The output${example && `${example},`} may be wrong: map emits a number as a string, and the operator + joins strings instead of adding them`,
   }
 }
 
@@ -96,11 +86,9 @@ export function describeWrongOutput(run: FinishedJobRun): JobStatement {
     const [key, value] = wrong.pair
     return {
       outcome: `The combiner changes the result of ${formatQuotedKey(key)} from ${wrong.expected} to ${value}`,
-      mechanism: ['reduce gets partial results instead of the original values'],
+      detail: ['reduce got partial results instead of the original values'],
       subjects: { keys: [key] },
     }
   }
-  const { without = [], instead = {} } = run.scenario
-  const mutation = [...without, ...Object.keys(instead)].map((line) => MUTATION_EFFECTS[line]).find(Boolean)
-  return { outcome: 'The output differs from a sequential run', mechanism: mutation ? [mutation] : undefined }
+  return { outcome: 'The output differs from a sequential run' }
 }

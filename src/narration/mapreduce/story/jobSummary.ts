@@ -1,4 +1,5 @@
 import { decodeUtf8 } from '../../../engine/input/utf8.ts'
+import type { Step } from '../../../engine/record/step.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { cacheByIdentity, sumOverItems } from '../../../protocols/collections.ts'
@@ -39,6 +40,13 @@ const MAX_LIST_CHARACTERS = 40
 
 const shorten = (text: string): string =>
   text.length > MAX_SHOWN_CHARACTERS ? `${text.slice(0, MAX_SHOWN_CHARACTERS).toWellFormed()}…` : text
+
+/** Returns the step in which a timer of a task attempt fires, such as `worked` when its function has run. */
+export const findTimerOfAttempt = ({ recording }: FinishedJobRun, name: string, attempt: string): Step | undefined =>
+  recording.steps.find(({ kind, input }) => {
+    const timer = input as { kind: string; attempt: string }
+    return kind === 'timer' && timer.kind === name && timer.attempt === attempt
+  })
 
 /** The boxes of a task in the figure, as parts of a key step's subjects. */
 export const partsOfMapTask = (task: number): string[] => [`map ${task}`, `partition ${task}`]

@@ -1,15 +1,18 @@
 // Describes the events through which a fault has held up a task.
+
 import type { Step } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
 import type { MesosFact } from '../../../protocols/mesos/facts.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import { AGENT_REREGISTRATION_TIMEOUT_us, MAX_MISSED_AGENT_REPORTS } from '../../../protocols/mesos/master/agents.ts'
-import type { MesosMessageOf } from '../../../protocols/mesos/messages.ts'
+import type { MesosMessage, MesosMessageOf } from '../../../protocols/mesos/messages.ts'
 import { listAffectedFacts, listAffectedSteps } from '../../causes/experimentEvidence.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
+import type { RunEvent } from '../../story/labStory.ts'
 import { formatOutcomeTime } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import {
   type FinishedMesosRun,
   findMesosTaskIn,
@@ -29,20 +32,16 @@ export const describeMesosAgentTimeout = (isAfterFailover: boolean): string =>
     : `${MAX_MISSED_AGENT_REPORTS} missed reports`
 
 /** Tells how a task was reported lost and ran again. With a cause, the loss must be due to that cause. */
-export function explainLostMesosTask(
-  run: FinishedMesosRun,
-  task: MesosTaskHistory,
-  cause?: MesosCause,
-): Sentence | undefined {
+export function explainLostMesosTask(run: FinishedMesosRun, task: MesosTaskHistory, cause?: MesosCause): RunEvent[] {
   const { recording } = run
   const losses = filterByKind(recording.milestones, 'loseTask').map(({ step }) => recording.step(step) as Step)
   const inputOf = (step: Step) => step.input as MesosMessageOf<'statusUpdate'>
   const keyOf = (step: Step) => `${step.node} ${inputOf(step).update.task}`
   const loss = losses.findLast((step) => keyOf(step) === `${task.framework} ${task.name}`)
   const report = loss && recording.step(loss.causedBy ?? -1)
-  if (!loss || !report) return undefined
+  if (!loss || !report) return []
   const affected = cause && listAffectedSteps(run, cause)
-  if (affected && !affected.some((step) => step.index === report.index || step.index === loss.index)) return undefined
+  if (affected && !affected.some((step) => step.index === report.index || step.index === loss.index)) return []
   const keys = new Set(losses.filter(({ causedBy }) => causedBy === report.index).map(keyOf))
   const lost = listMesosTaskHistories(run).filter(({ framework, name }) => keys.has(`${framework} ${name}`))
   const hosts = distinctItems(lost.map(({ agent }) => agent ?? '')).sort()
@@ -50,7 +49,7 @@ export function explainLostMesosTask(
   const names = lost.length > 2 ? nameMesosTasks(lost) : joinMesosTaskLabels(lost)
   const retry = lost.every(({ execution }) => execution) ? say`ran${where}` : 'had to wait for a new offer'
   const detection = describeDetection(run, inputOf(loss).agent, report)
-  return detection && say`${detection}, and ${names} then ${retry}`
+  return eventAt(loss.index, detection && say`${detection}, and ${names} then ${retry}`)
 }
 
 /** @param report the step in which the master reports a task as lost. */
@@ -71,39 +70,64 @@ function describeDetection(run: FinishedMesosRun, agent: string, report: Step): 
   return kinds.has('tasksFoundMissing') ? say`the master reported the task as lost ${at(report)}` : undefined
 }
 
-/** Returns the event that a task had to wait for, and that is due to the cause. */
-export function explainMesosWaitForCause(
-  run: FinishedMesosRun,
-  task: MesosTaskHistory,
-  cause: MesosCause,
-): Sentence | undefined {
+/** Returns the events that a task had to wait for, and that are due to the cause. */
+export function explainMesosWaitForCause(run: FinishedMesosRun, task: MesosTaskHistory, cause: MesosCause): RunEvent[] {
   const { recording } = run
   const { step } = cause.change
   const startStep = task.execution?.invokedStep ?? recording.length
-  if (step === undefined) return undefined
-  const loss = explainLostMesosTask(run, task, cause)
-  if (loss) return loss
+  if (step === undefined) return []
   const election = listAffectedFacts(run, cause, 'leaderElected').findLast((one) => one.step.index <= startStep)?.step
-  if (election)
-    return say`${task.label} had to wait for a leader, and ${nodeInSentence(election.node ?? '')} took over only ${at(election)}`
-  const needed = [task.framework, task.agent]
-  const comeback = recording.steps
-    .slice(step.index, startStep)
-    .findLast(({ kind, node }) => kind === 'recover' && node === step.node)
-  if (comeback && needed.includes(String(step.node)))
-    return say`${task.label} had to wait for ${nodeInSentence(step.node ?? '')}, which could register with the master only ${at(comeback)}`
-  return undefined
+  const comeback = [task.framework, task.agent].includes(String(step.node))
+    ? recording.steps
+        .slice(step.index, startStep)
+        .findLast(({ kind, node }) => kind === 'recover' && node === step.node)
+    : undefined
+  return [
+    ...explainLostMesosTask(run, task, cause),
+    ...eventAt(
+      election?.index,
+      election &&
+        say`${task.label} had to wait for a leader, and ${nodeInSentence(election.node ?? '')} took over only ${at(election)}`,
+      true,
+    ),
+    ...eventAt(
+      comeback?.index,
+      comeback &&
+        say`${task.label} had to wait for ${nodeInSentence(step.node ?? '')}, which could register with the master only ${at(comeback)}`,
+    ),
+  ]
 }
 
 /** Says how the start of a task differs from its start in the run without the cause. */
-export function compareMesosTaskStart(task: MesosTaskHistory, { repeated }: MesosCause): Sentence | undefined {
+export function compareMesosTaskStart(task: MesosTaskHistory, { repeated }: MesosCause): RunEvent[] {
   const other = findMesosTaskIn(repeated, task)
-  if (!task.execution || !other?.execution) return undefined
-  const [now, before] = [task.execution, other.execution].map(({ operation }) =>
-    formatOutcomeTime(operation.invoked_us),
+  if (!task.execution) return []
+  const [now = '', before = ''] = [task.execution, other?.execution].map(
+    (one) => one && formatOutcomeTime(one.operation.invoked_us),
   )
-  const host = nodeInSentence(task.agent ?? '')
-  if (task.agent === other.agent)
-    return now === before ? undefined : say`${task.label} started on ${host} at ${now ?? ''} instead of ${before ?? ''}`
-  return say`${task.label} started on ${host} at ${now ?? ''} instead of on ${nodeInSentence(other.agent ?? '')}${now === before ? '' : ` at ${before}`}`
+  const start = say`${task.label} started on ${nodeInSentence(task.agent ?? '')} at ${now}`
+  const differences = [
+    ...(other?.execution && other.agent !== task.agent ? [say` on ${nodeInSentence(other.agent ?? '')}`] : []),
+    ...(before && before !== now ? [[` at ${before}`]] : []),
+  ]
+  if (other?.execution && differences.length === 0) return []
+  return eventAt(task.execution.invokedStep, before ? say`${start} instead of${differences.flat()}` : start, true)
+}
+
+/** Returns the starts of tasks that never start in the run without the cause. */
+export const listExtraMesosStarts = (run: FinishedMesosRun, cause: MesosCause): RunEvent[] =>
+  listMesosTaskHistories(run)
+    .filter((task) => task.execution && !findMesosTaskIn(cause.repeated, task)?.execution)
+    .slice(0, 1)
+    .flatMap((task) => compareMesosTaskStart(task, cause))
+
+/** Returns the offers that are still open because they never reached their framework. */
+export function describeLostMesosOffers({ recording, end }: FinishedMesosRun): RunEvent[] {
+  return leadingMasterState(end).offers.flatMap(({ framework }) => {
+    const offer = recording.messages.findLast(
+      ({ to, message }) => to === framework && (message as MesosMessage).kind === 'offer',
+    )
+    const says = say`the master’s offer never reached ${nodeInSentence(framework)}, so the offered resources stay locked`
+    return offer?.lost ? eventAt(offer.endStep, says) : []
+  })
 }

@@ -29,7 +29,7 @@ import type { MesosValue } from './taskValues.ts'
 
 interface ActionResult {
   readonly outcome: string
-  readonly mechanism: Sentence | undefined
+  readonly detail?: Sentence | undefined
   readonly isBad?: boolean
 }
 
@@ -38,8 +38,8 @@ const nameTasksWithVerb = (tasks: MesosTasks, singular: string, plural: string) 
 
 function describeStartedTasks(run: FinishedMesosRun, tasks: MesosTasks): ActionResult {
   const first = tasks[0] as MesosTaskHistory
-  const loss = explainLostMesosTask(run, first)
-  if (loss) return { outcome: nameTasksWithVerb(tasks, 'is launched again', 'are launched again'), mechanism: loss }
+  const [loss] = explainLostMesosTask(run, first)
+  if (loss) return { outcome: nameTasksWithVerb(tasks, 'is launched again', 'are launched again'), detail: loss.says }
   const hosts = formatTruncatedNameList(distinctItems(tasks.map(({ agent }) => agent ?? '')))
   const frameworks = listMesosFrameworksOf(tasks)
   const isManual = frameworkStateOf(run.end, first.framework).policy === 'manual'
@@ -48,7 +48,7 @@ function describeStartedTasks(run: FinishedMesosRun, tasks: MesosTasks): ActionR
   const [singular, plural] = tasks.every(({ hasFinished }) => hasFinished) ? ['ran', 'ran'] : ['runs', 'run']
   return {
     outcome: `${nameTasksWithVerb(tasks, singular, plural)} on ${hosts}`,
-    mechanism: say`${chooser} accepted ${size} from the master’s offer`,
+    detail: say`${chooser} accepted ${size} from the master’s offer`,
   }
 }
 
@@ -58,8 +58,7 @@ function describeWaitingTasks(run: FinishedMesosRun, tasks: MesosTasks): ActionR
   const stuck = listStuckMesosTasks(run).filter((task) => candidates.has(task))
   if (stuck.length > 0)
     return {
-      outcome: `${nameMesosTasks(stuck)} cannot run`,
-      mechanism: explainStuckMesosTasks(run, stuck, []),
+      ...explainStuckMesosTasks(run, stuck),
       isBad: true,
     }
   const waiting = tasks.filter(({ execution }) => execution === undefined)
@@ -73,12 +72,12 @@ function describeWaitingTasks(run: FinishedMesosRun, tasks: MesosTasks): ActionR
   if (offeredToUser[0])
     return {
       outcome: `${nameTasksWithVerb(offeredToUser, 'waits. Drag it', 'wait. Drag each task')} onto an offered agent`,
-      mechanism: say`you are the scheduler of framework ${nodeInSentence(offeredToUser[0].framework)}`,
+      detail: say`you are the scheduler of framework ${nodeInSentence(offeredToUser[0].framework)}`,
     }
   return (
     waiting[0] && {
       outcome: nameTasksWithVerb(waiting, 'waits', 'wait'),
-      mechanism: explainWaitingMesosTask(run, waiting[0]),
+      detail: explainWaitingMesosTask(run, waiting[0]),
     }
   )
 }
@@ -91,13 +90,13 @@ function describeTasks(run: FinishedMesosRun, tasks: MesosTasks, since: number):
 
 function describeUnaffectedTasks({ end }: FinishedMesosRun, tasks: MesosTasks): ActionResult {
   if (!hasLiveMesosNodeWhere(end, 'agent', () => true))
-    return { outcome: 'the cluster has no running agent', mechanism: undefined }
+    return { outcome: 'the cluster has no running agent', detail: undefined }
   const running = tasks.filter(({ hasFinished }) => !hasFinished)
-  if (running.length === 0) return { outcome: 'the agents are idle', mechanism: ['no framework has a task to launch'] }
+  if (running.length === 0) return { outcome: 'the agents are idle', detail: ['no framework has a task to launch'] }
   const needsNoScheduler = !isMesosLeaderUp(end) || running.some(({ framework }) => !isNodeUp(end, framework))
   return {
     outcome: nameTasksWithVerb(running, 'keeps running', 'keep running'),
-    mechanism: needsNoScheduler ? ['an agent needs neither the master nor the framework to run a task'] : undefined,
+    detail: needsNoScheduler ? ['an agent needs neither the master nor the framework to run a task'] : undefined,
   }
 }
 
@@ -138,13 +137,13 @@ function describeAction(run: FinishedMesosRun, action: MesosAction, since: numbe
       const result = describeTasks(run, tasks, since)
       return result
         ? withOpening(`After agent ${agent} joins`, result)
-        : { outcome: `The new agent ${agent} stays idle`, mechanism: ['no framework has a waiting task'] }
+        : { outcome: `The new agent ${agent} stays idle`, detail: ['no framework has a waiting task'] }
     }
     case 'addFramework':
       return (
         describeTasks(run, tasksOf(action.framework.name), since) ?? {
           outcome: `The new framework ${action.framework.name} uses no resources`,
-          mechanism: ['it has no task to launch'],
+          detail: ['it has no task to launch'],
         }
       )
     case 'submit': {
@@ -174,11 +173,12 @@ export function withResultOfLastMesosAction(run: FinishedMesosRun, values: Mesos
     ...others,
     {
       id: `lastAction:${run.idOfAction(last.step.action)}`,
-      label: 'Result of the last action',
+      label: 'Your last action',
       reading: textReading(result.outcome),
       request: last.step.action,
       isDetail: true,
       isBad,
+      about: 'stuckWork',
       namesItsCause: true,
       explain: () => ({ kind: 'lastAction', ...explanation }),
     },

@@ -1,6 +1,6 @@
 import { group, max, mean, sort } from 'd3-array'
-import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, findByKind } from '../../../engine/text/collections.ts'
+import { formatCount, formatOrdinal, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { isMesosLeaderUp, leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
@@ -12,8 +12,9 @@ import {
 import { say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { countReading, formatOutcomeTime, formatReading, textReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { measureStuckMesosTasks, measureUnreportedMesosTasks } from './failureValues.ts'
-import { explainLostMesosTask } from './faultEffects.ts'
+import { compareMesosTaskStart, explainLostMesosTask } from './faultEffects.ts'
 import { withResultOfLastMesosAction } from './lastAction.ts'
 import { explainMesosAllocation, explainMesosTaskStart, explainRemoteMesosTask } from './scheduling.ts'
 import {
@@ -24,7 +25,6 @@ import {
   listMesosFrameworksOf,
   listMesosTaskHistories,
   listRemainingMesosAgents,
-  type MesosCause,
   type MesosTaskHistory,
   type MesosTasks,
   nameMesosTasks,
@@ -71,7 +71,7 @@ export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readon
       const subject = `${added[0]?.framework}’s ${added.length > 1 ? 'last ' : ''}new task`
       return finish(
         `submitted:${run.idOfAction(index)}`,
-        `Finish time of submission ${i + 1}`,
+        `Finish time of ${requests.length > 1 ? `the ${formatOrdinal(i + 1)} submission` : 'the submitted tasks'}`,
         added,
         isByUser ? subject : undefined,
       )
@@ -98,7 +98,18 @@ export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readon
     ...failures.filter(({ isBad }) => !isBad),
     measureLeader(run),
     ...measurePeak(run, tasks).map((value) => ({ ...value, isDetail: true, request: allStarted.request })),
-    { id: 'deadAgents', label: 'Agents marked dead', reading: countReading(dead.length), isDetail: true },
+    {
+      id: 'deadAgents',
+      label: 'Agents marked dead',
+      reading: countReading(dead.length),
+      isDetail: true,
+      ...(dead.length > 0 && {
+        explain: () => ({
+          kind: 'deadAgents',
+          outcome: `The master counts ${formatCount(dead.length, 'agent')} as dead`,
+        }),
+      }),
+    },
   ]
   return withResultOfLastMesosAction(run, values).map((value) => withView(run, value))
 }
@@ -107,7 +118,10 @@ export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readon
 function withView(run: FinishedMesosRun, value: MesosValue): MesosValue {
   const explain: MesosValue['explain'] = (causes) => {
     const explanation = value.explain?.(causes) as ValueExplanation
-    const parts = [...causes.flatMap(({ change }) => change.name), ...(explanation.mechanism ?? [])]
+    const parts = [
+      ...causes.flatMap(({ change }) => change.name),
+      ...(explanation.mechanisms?.[0]?.says ?? (causes.length > 0 ? [] : (explanation.detail ?? []))),
+    ]
     const nodes = distinctItems(parts.flatMap((part) => (typeof part === 'object' && 'node' in part ? part.node : [])))
     return { ...explanation, subjects: { nodes }, ...chooseMesosOutcomeView(run, value.isBad === true) }
   }
@@ -138,7 +152,7 @@ function measureRelaunches(run: FinishedMesosRun, tasks: MesosTasks): MesosValue
     explain: (causes) => ({
       kind: 'relaunched',
       outcome: `${first ? nameMesosTasks(retried) : 'No task'} ${retried.length > 1 ? 'are' : 'is'} launched again`,
-      mechanism: first && explainLostMesosTask(run, first, causes[0]),
+      mechanisms: first && explainLostMesosTask(run, first, causes[0]),
     }),
   }
 }
@@ -147,15 +161,25 @@ function measureLocality(run: FinishedMesosRun, tasks: MesosTasks): MesosValue[]
   if (tasks.every(({ prefers }) => prefers.length === 0)) return []
   const remote = tasks.filter(isMesosTaskRemote)
   const hosts = distinctItems(remote.map(({ agent }) => agent ?? ''))
-  const explain: MesosValue['explain'] = () => {
+  const explain: MesosValue['explain'] = (causes) => {
     const [task] = remote
     if (task === undefined) return { kind: 'allLocal', outcome: 'No task runs without data locality' }
     const subject = `${nameMesosTasks(remote)} ${remote.length > 1 ? 'run' : `runs on ${hosts[0]}`}`
-    const mechanism = explainLostMesosTask(run, task) ?? explainRemoteMesosTask(run, task)
-    return { kind: 'remoteTask', outcome: `${subject} without data locality`, mechanism }
+    const mechanisms = [
+      ...explainLostMesosTask(run, task),
+      ...causes.flatMap((cause) => compareMesosTaskStart(task, cause)),
+    ]
+    const detail = explainRemoteMesosTask(run, task)
+    return { kind: 'remoteTask', outcome: `${subject} without data locality`, mechanisms, detail }
   }
   return [
-    { id: 'remote', label: 'Tasks without locality', reading: countReading(remote.length), evidence: hosts, explain },
+    {
+      id: 'remote',
+      label: 'Tasks without data locality',
+      reading: countReading(remote.length),
+      evidence: hosts,
+      explain,
+    },
   ]
 }
 
@@ -168,47 +192,42 @@ function measurePeak(run: FinishedMesosRun, tasks: MesosTasks): MesosValue[] {
   const late = tasks.filter(isLate)
   // The master's records would also change the shares when it loses contact with an idle agent.
   const capacity = sumResources(listRemainingMesosAgents(run.recording.frame(peak)).map(([, { total }]) => total))
-  const shares = formatTruncatedNameList(
-    sort(
-      group(tasks, ({ framework }) => framework),
-      ([name]) => name,
-    ).map(([name, own]) => {
-      const used = sumResources(own.filter((task) => !isLate(task)))
-      const share = max(
-        nonzeroResourceKinds(capacity),
-        (kind) => resourceAmount(used, kind) / resourceAmount(capacity, kind),
-      )
-      return `${name} ${formatResourceShare(share ?? 0)}`
-    }),
-  )
+  const shares = sort(
+    group(tasks, ({ framework }) => framework),
+    ([name]) => name,
+  ).map(([name, own]) => {
+    const used = sumResources(own.filter((task) => !isLate(task)))
+    const share = max(
+      nonzeroResourceKinds(capacity),
+      (kind) => resourceAmount(used, kind) / resourceAmount(capacity, kind),
+    )
+    return { name, share: formatResourceShare(share ?? 0) }
+  })
   const reading = countReading(tasks.length - late.length, tasks.length)
-  const explainShares = (causes: readonly MesosCause[]): Sentence | undefined => {
-    if (late.length > 0) return explainMesosAllocation(run)
-    const isResized = causes.some(({ change }) => change.action?.do.endsWith('Agent'))
-    return [
-      isResized
-        ? 'a share is a fraction of the whole cluster, whose size has changed'
-        : 'the cluster had enough resources for all tasks',
-    ]
-  }
-  const outcome = `The agents start ${formatReading(reading)} tasks${when}`
+  const listed = shares.map(({ name, share }) => `${share} for ${name}`)
+  const explainShares = (): ValueExplanation => ({
+    kind: 'shares',
+    outcome: `The dominant shares${when} are ${shares.length > 3 ? formatTruncatedNameList(listed) : LIST_WITHOUT_SERIAL_COMMA.format(listed)}`,
+    detail: late.length > 0 ? explainMesosAllocation(run) : undefined,
+  })
   return [
     {
       id: 'startedAtOnce',
-      label: 'Tasks started at once',
+      label: 'Tasks started before the first task ends',
       reading,
-      explain: () => ({ kind: 'startedAtOnce', outcome, mechanism: late[0] && explainMesosTaskStart(run, late[0]) }),
-    },
-    {
-      id: 'shares',
-      label: 'Dominant shares',
-      reading: textReading(shares || 'None'),
       explain: (causes) => ({
-        kind: 'shares',
-        outcome: `The dominant shares${when} are ${shares}`,
-        mechanism: explainShares(causes),
+        kind: 'startedAtOnce',
+        outcome: `The agents start ${formatReading(reading)} tasks${when}`,
+        mechanisms: causes.flatMap((cause) => late.slice(0, 1).flatMap((task) => compareMesosTaskStart(task, cause))),
+        detail: late[0] && explainMesosTaskStart(run, late[0]),
       }),
     },
+    ...shares.map(({ name, share }) => ({
+      id: `shares:${name}`,
+      label: `Dominant share of ${name}`,
+      reading: textReading(share),
+      explain: explainShares,
+    })),
   ]
 }
 
@@ -216,7 +235,13 @@ function measureLeader({ end, recording }: FinishedMesosRun): MesosValue {
   const leader = isMesosLeaderUp(end) ? mesosLeaderOf(end) : undefined
   const value = { id: 'leader', label: 'Leading master', reading: textReading(leader ?? 'None'), isDetail: true }
   const election = recording.step(recording.milestones.findLast(({ kind }) => kind === 'becomeLeader')?.step ?? -1)
-  if (leader === undefined || election?.node !== leader) return value
-  const mechanism = say`this standby took over at ${formatOutcomeTime(election.time_us)} and asked all agents and frameworks to register again`
-  return { ...value, explain: () => ({ kind: 'newLeader', outcome: `The new leader is ${leader}`, mechanism }) }
+  if (leader === undefined)
+    return { ...value, explain: () => ({ kind: 'noLeader', outcome: 'The cluster has no leader and makes no offers' }) }
+  if (election?.node !== leader) return value
+  const mechanisms = eventAt(election.index, say`this standby took over at ${formatOutcomeTime(election.time_us)}`)
+  return {
+    ...value,
+    settledStep: election.index,
+    explain: () => ({ kind: 'newLeader', outcome: `The new leader is ${leader}`, mechanisms }),
+  }
 }

@@ -12,11 +12,9 @@ import { NEXT_OFFER_CRITERION_TEXTS } from '../phrases.ts'
 import { diagnoseMesosQuota } from '../stuck.ts'
 import {
   type FinishedMesosRun,
-  findMesosTaskIn,
   fitsOnSomeMesosAgent,
   formatMesosSeconds,
   listMesosTaskHistories,
-  type MesosCause,
   type MesosTaskHistory,
   type MesosTasks,
 } from './tasks.ts'
@@ -55,15 +53,6 @@ export function explainMesosAllocation(run: FinishedMesosRun): Sentence | undefi
   return say`each offer went first to the framework with ${NEXT_OFFER_CRITERION_TEXTS[allocator]}${allocator === 'priority' ? order : weights}`
 }
 
-/** Explains why a task has started that does not start without the cause. */
-export function explainMesosGain(run: FinishedMesosRun, tasks: MesosTasks, cause: MesosCause): Sentence | undefined {
-  if (cause.change.settings?.includes('config.allocator')) return explainMesosAllocation(run)
-  const task = tasks.find((one) => one.execution && !findMesosTaskIn(cause.repeated, one)?.execution)
-  const holder = leadingMasterState(cause.repeated.end).offers[0]?.framework
-  if (!task || !holder || holder === task.framework) return undefined
-  return say`${nodeInSentence(task.framework)} got resources that would otherwise stay locked in an offer to ${nodeInSentence(holder)}`
-}
-
 /** Explains why a task has not started by the end of the run. */
 export function explainWaitingMesosTask(run: FinishedMesosRun, task: MesosTaskHistory): Sentence | undefined {
   const { end } = run
@@ -80,7 +69,7 @@ export function explainWaitingMesosTask(run: FinishedMesosRun, task: MesosTaskHi
     const rule = explainMesosAllocation(run)
     return rule
       ? say`${rule}, and ${task.label} no longer fits`
-      : say`no agent has ${formatResourcesInWords(task)} free, and Mesos never takes resources back from running tasks`
+      : say`no agent has ${formatResourcesInWords(task)} free`
   }
   const quota = diagnoseMesosQuota(task.framework, task.name, end)
   if (quota) return [sentenceToText(quota.says).replace(/^.*, because /, '')]

@@ -1,4 +1,5 @@
 // Finds the tasks that cannot go on at the end of a run, and their obstacles.
+
 import { greatest } from 'd3-array'
 import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
@@ -8,7 +9,6 @@ import {
   isMesosLeaderUp,
   isPartitionedFromMesosLeader,
   leadingMasterState,
-  mesosLeaderOf,
 } from '../../../protocols/mesos/leader.ts'
 import { isFrameworkRemoved, openOffersTo } from '../../../protocols/mesos/master/allocationState.ts'
 import { mesosHasPendingWork } from '../../../protocols/mesos/progress.ts'
@@ -21,9 +21,9 @@ import {
 } from '../../../protocols/mesos/resources.ts'
 import { findTaskAttempt } from '../../../protocols/mesos/state.ts'
 import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
-import { doesChangeDisconnect } from '../../causes/faultTargets.ts'
 import { nodesInSentence } from '../../nodesInSentence.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
+import type { ValueExplanation } from '../../story/labStory.ts'
 import { describeMesosAgentTimeout } from './faultEffects.ts'
 import { explainWaitingMesosTask } from './scheduling.ts'
 import {
@@ -31,18 +31,15 @@ import {
   fitsOnSomeMesosAgent,
   listMesosTaskHistories,
   listRemainingMesosAgents,
-  type MesosCause,
   type MesosTaskHistory,
   type MesosTasks,
+  nameMesosTasks,
 } from './tasks.ts'
 
 type End = FinishedMesosRun['end']
 
-interface Obstacle {
-  /** The nodes that the task needs, but that are down or out of the master's reach. */
-  readonly absent: readonly string[]
-  describe(): Sentence | undefined
-}
+/** The words are written only if a conclusion needs them. */
+type Obstacle = () => Sentence
 
 const isAbsent = (end: End, node: string): boolean =>
   isNodeCrashed(end, node) || isPartitionedFromMesosLeader(end, node)
@@ -73,20 +70,17 @@ export function listStuckMesosTasks(run: FinishedMesosRun): MesosTasks {
   })
 }
 
-/** Describes an obstacle of the tasks, if possible one that a cause has created. */
+/** Says that tasks cannot run, and names the first obstacle. */
 export function explainStuckMesosTasks(
   run: FinishedMesosRun,
   tasks: MesosTasks,
-  causes: readonly MesosCause[],
-): Sentence | undefined {
-  const obstacles = tasks.flatMap((task) => listObstacles(run, task))
-  const leader = mesosLeaderOf(run.end)
-  const [caused] = causes.flatMap(
-    ({ change }) =>
-      obstacles.find(({ absent }) => absent.some((node) => doesChangeDisconnect(run, change, node, leader))) ?? [],
-  )
-  const obstacle = caused ?? obstacles[0]
-  return obstacle ? obstacle.describe() : tasks[0] && explainWaitingMesosTask(run, tasks[0])
+): Pick<ValueExplanation, 'outcome' | 'detail'> {
+  const [obstacle] = tasks.flatMap((task) => listObstacles(run, task))
+  const isOversized = tasks.every((task) => isMesosTaskOversized(run.end, task))
+  return {
+    outcome: `${nameMesosTasks(tasks)} cannot run${isOversized ? `: ${tasks.length > 1 ? 'they fit' : 'it fits'} on no agent` : ''}`,
+    detail: obstacle ? obstacle() : tasks[0] && explainWaitingMesosTask(run, tasks[0]),
+  }
 }
 
 function listObstacles(run: FinishedMesosRun, task: MesosTaskHistory): Obstacle[] {
@@ -94,29 +88,20 @@ function listObstacles(run: FinishedMesosRun, task: MesosTaskHistory): Obstacle[
   const { framework, state, agent } = task
   const master = leadingMasterState(end)
   const owner = nodeInSentence(framework)
-  const only = (describe: Obstacle['describe']) => [{ absent: [], describe }]
-  if (isFrameworkRemoved(master, framework))
-    return only(() => say`the master removed ${owner}, and Mesos kills the tasks of a removed framework`)
-  if (state === 'failed') return only(() => say`${owner} gave up ${task.label} after attempt ${task.attempt}`)
-  if (isMesosTaskOversized(end, task)) return only(() => describeOversizedTask(end, task))
+  if (isFrameworkRemoved(master, framework)) return [() => say`the master has removed ${owner}`]
+  if (state === 'failed') return [() => say`${owner} gave up ${task.label} after attempt ${task.attempt}`]
+  if (isMesosTaskOversized(end, task)) return [() => describeOversizedTask(end, task)]
   const obstacles: Obstacle[] = []
-  if (!isMesosLeaderUp(end) && !hasStandbyMaster(end))
-    obstacles.push({
-      absent: [mesosLeaderOf(end)],
-      describe: () => ['no standby can take over, and every offer and launch must pass through a master'],
-    })
+  if (!isMesosLeaderUp(end) && !hasStandbyMaster(end)) obstacles.push(() => ['no master is left to make offers'])
   const hosts = state === 'waiting' ? listPossibleHosts(end, task) : [agent ?? '']
-  if (hosts.every((host) => isAbsent(end, host)))
-    obstacles.push({ absent: hosts, describe: () => describeAbsentHosts(run, task, hosts) })
+  if (hosts.every((host) => isAbsent(end, host))) obstacles.push(() => describeAbsentHosts(run, task, hosts))
   // The master completes a launch that it has recorded, even without the framework.
   if (isAbsent(end, framework) && !findTaskAttempt(master.agents[agent ?? '']?.tasks, { ...task, task: task.name }))
-    obstacles.push({
-      absent: [framework],
-      describe: () =>
-        openOffersTo(master, framework).length > 0 && isMesosLeaderUp(end)
-          ? say`the master gets no answer to its offer to ${owner}, so the offered resources stay locked`
-          : say`only ${owner} can launch its own tasks, and it has no contact with the master`,
-    })
+    obstacles.push(() =>
+      openOffersTo(master, framework).length > 0 && isMesosLeaderUp(end)
+        ? say`the master gets no answer to its offer to ${owner}, so the offered resources stay locked`
+        : say`only ${owner} can launch its own tasks, and it has no contact with the master`,
+    )
   return obstacles
 }
 

@@ -13,23 +13,11 @@ import type { LabStory } from '../../story/labStory.ts'
 import { findUnfinishedOverlayWork } from '../stuckWork.ts'
 import { type FinishedOverlayRun, measureOutdatedOverlayNodes, measureOverlayJoin } from './overlayValues.ts'
 
-const PRINCIPLES = {
-  can: {
-    ownership: 'Each key is a point, and belongs to the node whose zone contains that point',
-    routing: 'each node forwards it to the neighbor whose zone is closest to the key',
-  },
-  pastry: {
-    ownership: 'Each key belongs to the node whose ID is numerically closest to it',
-    routing: 'each hop matches a longer prefix of the key or gets numerically closer to it',
-  },
-  tapestry: {
-    ownership: 'Each object has a root node, which keeps a pointer to the node that stores the object',
-    routing: 'each hop resolves more digits of the key, on the way to its root or to a pointer',
-  },
-  kademlia: {
-    ownership: 'Each key belongs to the k nodes with the smallest XOR distance to it',
-    routing: 'the asking node keeps querying the nodes with the smallest XOR distance to the key',
-  },
+const OWNERSHIP_RULES = {
+  can: 'Each key is a point, and belongs to the node whose zone contains that point',
+  pastry: 'Each key belongs to the node whose ID is numerically closest to it',
+  tapestry: 'Each object has a root node, which keeps a pointer to the node that stores the object',
+  kademlia: 'Each key belongs to the k nodes with the smallest XOR distance to it',
 }
 
 const KEY_STEP_LABELS = {
@@ -56,11 +44,10 @@ const rulesOf = (run: FinishedOverlayRun, { scenario } = run): DhtStoryRules => 
   routingStateMeasure: 'repair',
   formatMessage: (message) => formatOverlayMessage(message as OverlayMessage),
   findOwner: (frame, key) => new GlobalViewOfOverlay(frame as Frame<OverlayNodeState>).groundTruth.ownerOf(key),
-  describeRouting: () => PRINCIPLES[scenario.config.overlay].routing,
   withoutRetry: scenario.without?.includes('route.retry') ? 'the edited code does not retry' : undefined,
 })
 
-/** "No key is unavailable" must not be all that a conclusion says after a crash. */
+/** "Every key can be read" must not be all that a conclusion says after a crash. */
 const isNoNews = ({ id, isBad }: DhtValue) => id === 'unavailableKeys' && !isBad
 
 function measureOverlayOutcome(run: FinishedOverlayRun): DhtValue[] {
@@ -83,7 +70,7 @@ function measureOverlayOutcome(run: FinishedOverlayRun): DhtValue[] {
 
 export const overlayStory = {
   keySteps: (run) =>
-    chooseDhtKeySteps(run, rulesOf(run), PRINCIPLES[run.scenario.config.overlay].ownership, KEY_STEP_LABELS),
+    chooseDhtKeySteps(run, rulesOf(run), OWNERSHIP_RULES[run.scenario.config.overlay], KEY_STEP_LABELS),
   outcome: measureOverlayOutcome,
   workloadSettings: ['keys'],
   suggest: (run) => suggestNextDhtChange(run, rulesOf(run), findUnfinishedOverlayWork(run.end, run.scenario)),

@@ -26,13 +26,6 @@ import { findOutdatedOverlayNodes } from '../stuckWork.ts'
 
 export type FinishedOverlayRun = FinishedRun<OverlayNodeState, OverlayConfig, Fact, OverlayAction>
 
-const REASONS_FOR_JOIN = {
-  can: 'the owner of its point gave it a zone',
-  pastry: 'it copied its routing table and leaf set from nodes on the path to its ID',
-  tapestry: 'its request reached its surrogate, which sent it a routing table',
-  kademlia: 'it looked up its own ID to fill its k-buckets',
-}
-
 export function measureOverlayJoin(run: FinishedOverlayRun, rules: DhtStoryRules, join: Step): DhtValue {
   const hasJoined = run.end.state(join.node as DhtId)?.isMember
   return {
@@ -40,13 +33,13 @@ export function measureOverlayJoin(run: FinishedOverlayRun, rules: DhtStoryRules
     label: `Node ${join.node}`,
     reading: textReading(hasJoined ? 'Joined' : 'Not joined'),
     isBad: !hasJoined,
+    about: 'stuckWork',
     request: join.action,
     explain: (causes) =>
       hasJoined
         ? {
             kind: 'nodeJoined',
             outcome: `Node ${join.node} has joined`,
-            mechanism: [REASONS_FOR_JOIN[run.scenario.config.overlay]],
           }
         : explainFailedDhtJoin(run, rules, join, causes),
   }
@@ -58,27 +51,30 @@ function explainMissedUpdate(
   rules: DhtStoryRules,
   causes: DhtCauses,
   outdated: readonly DhtId[],
-): Pick<ValueExplanation, 'mechanism' | 'lostMessage'> | undefined {
+): Pick<ValueExplanation, 'mechanisms' | 'lostMessage'> {
   const losses = run.recording.messages
     .filter(({ lost, to }) => lost && outdated.includes(to as DhtId))
     .filter((record) => causes.some(({ change }) => doesChangeHitMessage(run, change, record)))
   const loss = chooseDhtLoss(run, rules, losses, causes)
-  return (
-    loss && { mechanism: describeMissedDhtMessage(run, rules, loss, causes), lostMessage: findDhtLossToDraw(run, loss) }
+  const timeouts = listDhtTimeouts(run.recording.steps).filter(
+    ({ from, to }) => outdated.includes(from) || outdated.includes(to),
   )
+  return {
+    mechanisms: [...describeMissedDhtMessage(run, rules, loss, causes), ...describeDhtTimeouts(timeouts)],
+    lostMessage: findDhtLossToDraw(run, loss),
+  }
 }
 
 /** Counts the nodes with outdated routing tables or keys. */
 export function measureOutdatedOverlayNodes(run: FinishedOverlayRun, rules: DhtStoryRules): DhtValue {
   const view = new GlobalViewOfOverlay(run.end)
   const outdated = findOutdatedOverlayNodes(view)
-  const describeMechanism = (): Sentence | undefined => {
+  const describeDeadContacts = (): Sentence | undefined => {
     const contacts = [...view.members.values()].flatMap((state) => view.overlay.contacts(state))
     const dead = [...new Set(contacts)].filter((id) => !view.members.has(id))
-    if (dead.length > 0)
-      return say`some tables still list ${nodes(dead)}, which no longer ${dead.length > 1 ? 'respond' : 'responds'}`
-    const timeouts = listDhtTimeouts(run.recording.steps)
-    return describeDhtTimeouts(timeouts.filter(({ from, to }) => outdated.includes(from) || outdated.includes(to)))
+    return dead.length > 0
+      ? say`some tables still list ${nodes(dead)}, which no longer ${dead.length > 1 ? 'respond' : 'responds'}`
+      : undefined
   }
   return {
     id: 'repair',
@@ -97,7 +93,7 @@ export function measureOutdatedOverlayNodes(run: FinishedOverlayRun, rules: DhtS
       return {
         kind: 'tablesOutdated',
         outcome: `${capitalize(parts.join(' or '))} are outdated at ${formatCount(outdated.length, 'node')}${formatInsteadOf(causes)}`,
-        mechanism: describeMechanism(),
+        detail: describeDeadContacts(),
         ...explainMissedUpdate(run, rules, causes, outdated),
       }
     },

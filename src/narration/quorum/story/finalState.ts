@@ -14,12 +14,14 @@ import { replicasByAccessedKey } from '../../../protocols/quorum/result.ts'
 import {
   hasVersionOrNewer,
   haveSameVersions,
+  isSamePut,
   mergeNewestVersions,
   type ReplicaValueOrNil,
 } from '../../../protocols/quorum/versions.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { describeWriteOf } from '../describeWrite.ts'
 import { replicasInSentence } from '../phrases.ts'
 import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumFinding, type QuorumValue } from './finding.ts'
@@ -69,8 +71,19 @@ const listHints = ({ end }: FinishedQuorumRun, key: string) =>
     return state?.role === 'replica' ? state.hints.flatMap((hint) => (hint.key === key ? { ...hint, holder } : [])) : []
   })
 
-const isWriteLost = (run: FinishedQuorumRun, { key, newest, written }: FinalKeyState): boolean =>
-  written !== undefined && !hasVersionOrNewer(newest, versionWrittenByPut(written)) && listHints(run, key).length === 0
+/** A write is lost if no replica has it, or if last write wins has kept a write that had ended before it began. */
+function isWriteLost(run: FinishedQuorumRun, { key, newest, written }: FinalKeyState): boolean {
+  if (written === undefined || listHints(run, key).length > 0) return false
+  const kept = run.end.operations.find(
+    (one) => isPutRequest(one) && newest && isSamePut(versionWrittenByPut(one), newest.version),
+  )
+  const isOverruled =
+    kept !== written &&
+    !newest?.siblings &&
+    run.scenario.config.scheme === 'quorum' &&
+    (kept?.returned_us ?? Infinity) <= written.invoked_us
+  return isOverruled || !hasVersionOrNewer(newest, versionWrittenByPut(written))
+}
 
 /** Returns the number of up-to-date replicas and the newest value of each key. */
 export function measureReplicasOfKeys(run: FinishedQuorumRun): QuorumValue[] {
@@ -90,7 +103,8 @@ export function measureReplicasOfKeys(run: FinishedQuorumRun): QuorumValue[] {
       {
         ...common,
         id: `replicas:${key}`,
-        label: `Up-to-date replicas of key ${key}`,
+        label: `Replicas that store the newest value of key ${key}`,
+        about: isLost ? 'data' : undefined,
         reading: countReading(isLost || !newest ? 0 : replicas.length - outdated.length, replicas.length),
         isBad: isLost || (scenario.config.scheme === 'everyone' && outdated.length > 0),
         explain: () => explainReplicasOfKey(run, state, keys.length > 1 ? ` of key ${truncateQuorumLabel(key)}` : ''),
@@ -111,25 +125,24 @@ function explainReplicasOfKey(run: FinishedQuorumRun, state: FinalKeyState, ofKe
     const write = describeWriteOf(formatShortReplicaValue(written.description as QuorumPutRequest))
     return {
       kind: 'writeLost',
+      redundantAfter: 'lostUpdate',
       outcome: `The acknowledged ${write} is lost`,
-      mechanism: say`no replica has it anymore`,
     }
   }
   if (!newest) return { kind: 'nothingStored', outcome: `No replica stores a value${ofKey}` }
   const value = `value ${formatShortReplicaValue(newest)}${ofKey}`
-  const lastArrivalWins =
-    run.scenario.config.scheme === 'everyone' ? say`each replica keeps the write that it received last` : undefined
   if (outdated.length === 0) {
-    const mechanism = findLastReplicaRepair(run, run.recording.steps, key)?.cause ?? lastArrivalWins
-    return { kind: 'replicasAgree', outcome: `In the end, every replica stores the ${value}`, mechanism }
+    const repair = findLastReplicaRepair(run, run.recording.steps, key)
+    const mechanisms = eventAt(repair?.step, repair?.cause)
+    return { kind: 'replicasAgree', outcome: `In the end, every replica stores the ${value}`, mechanisms }
   }
-  if (lastArrivalWins)
-    return { kind: 'replicasDiffer', outcome: 'The replicas end with different values', mechanism: lastArrivalWins }
+  if (run.scenario.config.scheme === 'everyone')
+    return { kind: 'replicasDiffer', outcome: 'The replicas end with different values' }
   const hint = listHints(run, key).find(({ home }) => outdated.includes(home))
   return {
     kind: 'replicasDiffer',
     outcome: `In the end, the ${value} is missing on ${outdated.length} of ${replicas.length} replicas`,
-    mechanism: hint
+    detail: hint
       ? say`node ${nodeInSentence(hint.holder)} has not handed its hint over to replica ${nodeInSentence(hint.home)}`
       : say`no later write or repair has updated ${replicasInSentence(outdated)}`,
   }

@@ -7,6 +7,7 @@ import type { QuorumOperationVerdict } from '../../../protocols/quorum/invariant
 import { formatReplicaValue, type QuorumNodeState, truncateQuorumLabel } from '../../../protocols/quorum/messages.ts'
 import type { ReplicaValueOrNil } from '../../../protocols/quorum/versions.ts'
 import type { FinishedRun, StoryValue, ValueExplanation } from '../../story/labStory.ts'
+import { eventAt } from '../../story/storyParts.ts'
 
 export type FinishedQuorumRun = FinishedRun<QuorumNodeState, QuorumConfig, Fact, QuorumAction>
 
@@ -35,10 +36,14 @@ export interface QuorumRequestFinding extends QuorumFinding {
   readonly key?: string
 }
 
-export const explainQuorumFinding = ({ kind, outcome, cause, mechanism = cause }: QuorumFinding): ValueExplanation => ({
+/** @param step the step in which the request ends. */
+export const explainQuorumFinding = (
+  { kind, outcome, cause, mechanism = cause }: QuorumFinding,
+  step: number,
+): ValueExplanation => ({
   kind,
   outcome: capitalize(outcome),
-  mechanism: mechanism.length > 0 ? mechanism : undefined,
+  mechanisms: eventAt(step, mechanism),
 })
 
 export const isStaleQuorumRead = ({ judgement }: UserOperation): boolean =>

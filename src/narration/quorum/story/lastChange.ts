@@ -6,6 +6,7 @@ import type { QuorumAction } from '../../../protocols/quorum/config.ts'
 import { say } from '../../sentence.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { findOutcomeValue, textReading } from '../../story/outcome.ts'
+import { labelUserChange } from '../../story/tellStory.ts'
 import { clientAtSentenceStart, clientInSentence, replicasInSentence } from '../phrases.ts'
 import { inspectLatestKey, measureReplicasOfKeys } from './finalState.ts'
 import type { FinishedQuorumRun, QuorumValue } from './finding.ts'
@@ -28,15 +29,15 @@ export function focusOnLastQuorumAction(run: FinishedQuorumRun, values: readonly
   const result = ofRequest ? !ofRequest.isBad && resultOf(ofRequest) : !hasHitRequest && explainChange()
   const last: QuorumValue = {
     id: `lastAction:${run.idOfAction(request)}`,
-    label: 'Last action',
+    label: 'Your last action',
     // No earlier action can alter this reading, so none is blamed for the result of the last action.
-    reading: textReading(action.do),
+    reading: textReading(labelUserChange({ action, step })),
     request,
     isDetail: true,
     ...(result && { explain: () => ({ kind: 'systemChanged', ...result }) }),
   }
-  // The user has seen the earlier results one by one, so an old failure must not come back in the conclusion.
-  const isTold = (value: QuorumValue) => value.request === request || !(result || ofRequest)
+  // The user has seen the earlier results one by one, so of the old failures only lost data comes back.
+  const isTold = (value: QuorumValue) => value.request === request || value.about === 'data' || !(result || ofRequest)
   return [last, ...values.map((value) => (isTold(value) ? value : { ...value, explain: undefined }))]
 }
 
@@ -79,7 +80,7 @@ function explainAction(
   }
 }
 
-const CLIENT_CRASH: Result = { outcome: 'the replicas keep their values', mechanism: say`a client stores no data` }
+const CLIENT_CRASH: Result = { outcome: 'the replicas keep their values' }
 
 const resultOf = (value: QuorumValue | undefined): Result | undefined => value?.explain?.([])
 
@@ -102,5 +103,5 @@ function explainRemainingQuorums(run: FinishedQuorumRun, state: readonly QuorumV
     return resultOf(state.find(({ id, explain }) => explain && id.startsWith('spare:'))) ?? { outcome }
   const live = inspectLatestKey(run).replicas.filter((name) => isNodeUp(end, name))
   const verb = live.length > 1 ? 'are' : 'is'
-  return { outcome, mechanism: say`${replicasInSentence(live)} ${verb} enough for W = ${w} and R = ${r}` }
+  return { outcome, detail: say`${replicasInSentence(live)} ${verb} enough for W = ${w} and R = ${r}` }
 }

@@ -53,7 +53,7 @@ export function explainQuorumOperation(
   subject: string,
 ): QuorumFinding {
   const { operation, invokedStep, returnedStep } = record
-  const { scheme, unreachable, ackAfter, timeout_ms, sloppy } = run.scenario.config
+  const { scheme, unreachable, ackAfter, timeout_ms } = run.scenario.config
   if (operation.result === undefined) {
     const { steps } = run.recording
     const hasCrashed = steps.some(
@@ -93,11 +93,6 @@ export function explainQuorumOperation(
       : hasQuorum
         ? ` during its ${nameWritesOfRead(run.scenario.config)}`
         : ` with ${progress}`
-    const lacksFallback =
-      sloppy &&
-      !isLeaderBased &&
-      !hasQuorum &&
-      run.end.addresses.filter((name) => run.end.state(name)?.role === 'replica').length === request.replicas.length
     const client = clientInSentence(operation.node)
     const isStuckInFailover =
       !acks && replies.length === 0 && messages.some((sent) => quorumMessageOf(sent).kind === 'collect')
@@ -127,9 +122,7 @@ export function explainQuorumOperation(
           ? say`too few replicas acknowledged the value that ${client} had read`
           : status === 'failed'
             ? say`${client} needs ${size}, but ${refusal}`
-            : lacksFallback
-              ? say`no spare node exists for the sloppy quorum`
-              : joinSentences([refusal, timeout].filter(({ length }) => length > 0)),
+            : joinSentences([refusal, timeout].filter(({ length }) => length > 0)),
     }
   }
   const isBelowQuorum = !hasQuorum && unreachable === 'answerLocal'
@@ -268,7 +261,7 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
     const cause =
       repair?.cause ??
       say`${hasFailed ? `${failedWrite} is not undone on` : 'the unfinished write has already reached'} ${holderNames}`
-    return createFinding('unconfirmedValue', hasFailed ? `${outcome} anyway` : outcome, cause)
+    return createFinding('unconfirmedValue', hasFailed ? `${outcome} from a failed write` : outcome, cause)
   }
   const overlap = holders.filter((name) => resultOf(source).acks?.includes(name))
   const isBeforeSource = ({ returnedStep: step }: OperationRecord) => step < source.invokedStep

@@ -18,7 +18,7 @@ import { listQuorumRisks } from './risks.ts'
 const NO_REQUESTS: ValueExplanation = {
   kind: 'noRequests',
   outcome: 'The replicas store nothing yet',
-  mechanism: ['no client has sent a read or a write'],
+  detail: ['no client has sent a read or a write'],
 }
 
 export function measureQuorumOutcome(run: FinishedQuorumRun, invariants: readonly QuorumValue[]): QuorumValue[] {
@@ -35,10 +35,7 @@ function measureWholeRun(run: FinishedQuorumRun, invariants: readonly QuorumValu
   const hasStaleRead = requests.some(({ isStale }) => isStale)
   const keys = measureReplicasOfKeys(run)
   const bad = requests.filter(({ isBad }) => isBad)
-  const risks = listQuorumRisks(run).map((risk) =>
-    // A stale read says more than the warning that a read can be stale.
-    hasStaleRead && risk.id === 'guarantee' ? { ...risk, explain: undefined } : contrastWithRequests(risk, requests),
-  )
+  const risks = listQuorumRisks(run).map((risk) => contrastWithRequests(risk, requests))
   return [
     ...new Set([
       countFailedRequests(run, requests),
@@ -62,17 +59,16 @@ function measureWholeRun(run: FinishedQuorumRun, invariants: readonly QuorumValu
 /** A risk would read as a real failure, so its sentence first says that the run's requests went well. */
 function contrastWithRequests(risk: QuorumValue, requests: readonly QuorumRequestValue[]): QuorumValue {
   const { explain } = risk
-  if (!explain || risk.id === 'overlap' || requests.length === 0 || requests.some(({ isBad }) => isBad)) return risk
+  if (!explain || !risk.isBad || requests.length === 0 || requests.some(({ isBad }) => isBad)) return risk
   const isAboutStaleness = !risk.id.startsWith('spare') && requests.some(({ verb }) => verb === 'get')
   const start = isAboutStaleness ? 'No read was stale' : 'No request failed'
   return {
     ...risk,
     explain(causes) {
       const { outcome, ...explanation } = explain(causes)
-      const conjunction = risk.isBad || explanation.kind === 'noSpare' ? 'but' : 'and'
       return {
         ...explanation,
-        outcome: `${start}, ${conjunction} ${outcome.replace(/^./, (letter) => letter.toLowerCase())}`,
+        outcome: `${start}, but ${outcome.replace(/^./, (letter) => letter.toLowerCase())}`,
       }
     },
   }
@@ -93,18 +89,21 @@ const countByVerb = (verbs: readonly string[]): string =>
 
 /** Explains several requests with the first of them. */
 function explainByExample(first: QuorumRequestValue, outcome: string, quorum?: string): ValueExplanation {
-  const { mechanism, ...example } = first.explain([])
+  const { mechanisms, ...example } = first.explain([])
   return {
     ...example,
     outcome,
-    mechanism: mechanism && say`in ${first.subject}${quorum ? ` (${quorum})` : ''}, ${mechanism}`,
+    mechanisms: mechanisms?.map((event) => ({
+      ...event,
+      says: say`in ${first.subject}${quorum ? ` (${quorum})` : ''}, ${event.says}`,
+    })),
   }
 }
 
 function countFailedRequests(run: FinishedQuorumRun, requests: readonly QuorumRequestValue[]): QuorumValue {
   const failed = requests.filter(({ hasFailed }) => hasFailed)
   const [first] = failed
-  const steps = failed.map(({ step }) => step)
+  const steps = failed.map(({ settledStep }) => settledStep)
   // After a further fault, a request may fail for another reason.
   const areAlike = () =>
     steps.every(Number.isFinite) &&
@@ -115,6 +114,7 @@ function countFailedRequests(run: FinishedQuorumRun, requests: readonly QuorumRe
   return {
     id: 'failedRequests',
     label: 'Failed requests',
+    about: failed.length > 0 ? 'request' : undefined,
     reading: countReading(failed.length),
     isBad: failed.length > 0,
     request: ofUser?.request,
@@ -132,13 +132,16 @@ function countFailedRequests(run: FinishedQuorumRun, requests: readonly QuorumRe
 /** A node that is down ignores the requests of the script. */
 function countUnsentRequests({ recording, scenario }: FinishedQuorumRun): QuorumValue {
   const started = new Set(recording.steps.map(({ action }) => action))
-  const verbs = scenario.actions.flatMap(({ do: verb, omitted }, index) =>
-    verb in QUORUM_REQUEST_TERMS && !omitted && !started.has(index) ? verb : [],
+  const unsent = [...scenario.actions.entries()].filter(
+    ([index, { do: verb, omitted }]) => verb in QUORUM_REQUEST_TERMS && !omitted && !started.has(index),
   )
+  const verbs = unsent.map(([, action]) => action.do)
   const outcome = `${countByVerb(verbs)} never ${verbs.length === 1 ? 'starts' : 'start'}`
   return {
     id: 'unsentRequests',
-    label: 'Requests never started',
+    label: 'Requests that never start',
+    about: 'stuckWork',
+    request: unsent[0]?.[0],
     reading: countReading(verbs.length),
     isBad: verbs.length > 0,
     isDetail: true,
@@ -170,7 +173,7 @@ function countLiveReplicas(run: FinishedQuorumRun, keys: readonly QuorumValue[])
   const holders = newest ? replicas.filter((name) => !outdated.includes(name) && isNodeUp(run.end, name)) : []
   return {
     id: 'liveReplicas',
-    label: 'Live, up-to-date replicas',
+    label: 'Live replicas with the newest value',
     reading: countReading(holders.length, replicas.length),
     request: findOutcomeValue(keys, `replicas:${key}`)?.request,
     evidence: holders.length < replicas.length ? holders : [],

@@ -3,7 +3,6 @@
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
-import { addToCount } from '../../../engine/text/collections.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
 import {
   didOperationSucceed,
@@ -13,10 +12,11 @@ import {
 import type { QuorumGetResult, QuorumPutResult } from '../../../protocols/quorum/messages.ts'
 import { formsQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { isFault } from '../../causes/faultActions.ts'
-import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { formatInsteadOf, formatOtherResult } from '../../causes/findCauses.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { Cause, ValueExplanation } from '../../story/labStory.ts'
 import { formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt, numberRepeatedNames } from '../../story/storyParts.ts'
 import { clientInSentence } from '../phrases.ts'
 import {
   explainQuorumFinding,
@@ -42,8 +42,7 @@ export const QUORUM_REQUEST_TERMS: Readonly<Record<string, { readonly kind: stri
 export interface QuorumRequestValue extends QuorumValue {
   readonly verb: string
   readonly subject: string
-  /** The step in which the request ends. */
-  readonly step: number
+  readonly settledStep: number
   readonly hasFailed: boolean
   readonly isStale?: boolean
   /** Such as "W = 2". */
@@ -55,25 +54,30 @@ export interface QuorumRequestValue extends QuorumValue {
 function identifyRequest(run: FinishedQuorumRun, verb: string, invokedStep: number) {
   const request = run.recording.step(invokedStep)?.action
   const number = request === undefined ? `step ${invokedStep}` : run.idOfAction(request)
-  return { id: `${QUORUM_REQUEST_TERMS[verb]?.kind}:${number}`, request, verb, isDetail: true }
+  return {
+    id: `${QUORUM_REQUEST_TERMS[verb]?.kind}:${number}`,
+    request,
+    verb,
+    isDetail: true,
+    about: 'request',
+  } as const
 }
 
 /** @param isLinearizable if true, no read has returned an older value than an earlier read, which saves a search. */
 export function measureQuorumRequests(run: FinishedQuorumRun, isLinearizable: boolean): QuorumRequestValue[] {
   const badSteps = new Set(isLinearizable ? [] : listQuorumFindings(run).map((one) => one.isBad && one.invokedStep))
-  const counts = new Map<string, number>()
-  const operations = nameQuorumRequests(run).map(({ record, subject }): QuorumRequestValue => {
+  const named = nameQuorumRequests(run)
+  const names = numberRepeatedNames(named.map(({ subject }) => subject.replace(/^the /, '')))
+  const operations = named.map(({ record, subject }, i): QuorumRequestValue => {
     const { operation, invokedStep, returnedStep } = record
     const identity = identifyRequest(run, quorumRequestOf(operation).do, invokedStep)
-    addToCount(counts, subject)
-    const repetition = counts.get(subject) === 1 ? '' : ` (${counts.get(subject)})`
-    const label = capitalize(subject.replace(/^the /, '')) + repetition
+    const name = names[i] as string
     const [hasFailed, isStale] = [!didOperationSucceed(operation), isStaleQuorumRead(operation)]
     return {
       ...identity,
-      label,
+      label: capitalize(name),
       subject,
-      step: returnedStep,
+      settledStep: returnedStep,
       reading: textReading(formatResult(operation)),
       hasFailed,
       isStale,
@@ -83,14 +87,18 @@ export function measureQuorumRequests(run: FinishedQuorumRun, isLinearizable: bo
           : `${isPutRequest(operation) ? 'W' : 'R'} = ${quorumRequestOf(operation).need}`,
       isBad: hasFailed || isStale || badSteps.has(invokedStep),
       explain: (causes) => {
-        const { mechanism, ...explanation } = explainQuorumFinding(explainQuorumOperation(run, record, subject))
-        const isByChance = mechanism && !hasFailed && causes.some((cause) => hasOtherLatency(run, cause, record))
+        const finding = explainQuorumOperation(run, record, subject)
+        const { mechanisms, outcome, kind } = explainQuorumFinding(finding, returnedStep)
+        const isByChance = !hasFailed && causes.some((cause) => hasOtherLatency(run, cause, record))
         const isBlocked = (sent: MessageRecord) =>
           sent.lost === 'partition' && quorumMessageOf(sent).operation === operation.id
         return {
-          ...explanation,
+          kind,
+          outcome: `${outcome}${finding.isBad ? '' : contrastWithOtherResult(operation, causes)}`,
           lostMessage: hasFailed || isStale ? run.recording.messages.find(isBlocked)?.id : undefined,
-          mechanism: isByChance ? say`by chance, ${mechanism}` : mechanism,
+          mechanisms: mechanisms?.map((event) =>
+            isByChance ? { ...event, says: say`by chance, ${event.says}` } : event,
+          ),
           moment: findMoment(run, { invokedStep, step: returnedStep, subject }),
         }
       },
@@ -98,7 +106,8 @@ export function measureQuorumRequests(run: FinishedQuorumRun, isLinearizable: bo
         ? undefined
         : {
             id: `duration:${identity.id}`,
-            label: `${label} takes`,
+            label: `Time of ${name}`,
+            settledStep: returnedStep,
             request: identity.request,
             isDetail: true,
             ...measureDuration(run, record, subject),
@@ -110,17 +119,27 @@ export function measureQuorumRequests(run: FinishedQuorumRun, isLinearizable: bo
       ...identifyRequest(run, round.verb, round.invokedStep),
       label: `Anti-entropy round ${i + 1}`,
       subject: round.subject,
-      step: round.step,
+      settledStep: round.step,
       reading: textReading(capitalize(round.result)),
       hasFailed: round.isBad === true,
       isBad: round.isBad,
       explain: () => ({
-        ...explainQuorumFinding(i > 0 ? { ...round, outcome: `round ${i + 1} of ${round.outcome}` } : round),
+        ...explainQuorumFinding(
+          i > 0 ? { ...round, outcome: `round ${i + 1} of ${round.outcome}` } : round,
+          round.step,
+        ),
         moment: findMoment(run, round),
       }),
     }),
   )
   return [...operations, ...rounds]
+}
+
+/** The same value can be stale in one run and allowed in another. */
+function contrastWithOtherResult(operation: UserOperation, causes: readonly Cause<FinishedQuorumRun>[]): string {
+  const contrast = formatOtherResult(causes)
+  const value = formatShortReplicaValue((operation.result as QuorumGetResult | undefined)?.copy)
+  return contrast === ` instead of ${value}` ? ', which is not stale' : contrast
 }
 
 /** A fault shifts the random numbers of all later messages, so it can alter a request that it has not hit. */
@@ -142,7 +161,7 @@ function formatResult(operation: UserOperation): string {
   if (result === undefined) return 'No result'
   if (result.status !== 'ok') return result.status === 'failed' ? 'Fails' : 'Times out'
   if (isPutRequest(operation)) return 'Succeeds'
-  return `${formatShortReplicaValue(result.copy)}${isStaleQuorumRead(operation) ? ' (stale)' : ''}`
+  return `Returns ${formatShortReplicaValue(result.copy)}${isStaleQuorumRead(operation) ? ' (stale)' : ''}`
 }
 
 function measureDuration(
@@ -173,7 +192,7 @@ function measureDuration(
     explain: (causes) => ({
       kind: 'slowRequest',
       outcome: `${capitalize(subject)} takes ${formatOutcomeTime(time_us)}${formatInsteadOf(causes)}`,
-      mechanism: describeWait(),
+      mechanisms: eventAt(record.returnedStep, describeWait(), true),
     }),
   }
 }

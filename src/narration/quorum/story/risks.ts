@@ -1,22 +1,32 @@
 // Finds what can go wrong after a run, although none of its requests may have shown it.
 
 import { greatest } from 'd3-array'
-import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { isNodeUp, type UserOperation } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { ascendingBy, withoutItem, withoutItems } from '../../../engine/text/collections.ts'
-import { formatCount } from '../../../engine/text/plural.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
+import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumActionInput, QuorumConfig } from '../../../protocols/quorum/config.ts'
-import { isPutRequest, versionWrittenByPut } from '../../../protocols/quorum/invariants/checkOperation.ts'
-import { type QuorumPutRequest, valueStoredOnReplica } from '../../../protocols/quorum/messages.ts'
-import { hasVersionOrNewer, mergeNewestVersions } from '../../../protocols/quorum/versions.ts'
+import {
+  didOperationSucceed,
+  isPutRequest,
+  versionWrittenByPut,
+} from '../../../protocols/quorum/invariants/checkOperation.ts'
+import {
+  type QuorumGetResult,
+  type QuorumPutRequest,
+  valueStoredOnReplica,
+} from '../../../protocols/quorum/messages.ts'
+import { hasVersionOrNewer } from '../../../protocols/quorum/versions.ts'
 import { countVotes, totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
+import { formatInsteadOf, formatOnlyIfLower } from '../../causes/findCauses.ts'
 import { say } from '../../sentence.ts'
-import type { SuggestedChange } from '../../story/labStory.ts'
+import type { Cause, SuggestedChange } from '../../story/labStory.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
 import { clientInSentence, replicasInSentence } from '../phrases.ts'
 import { inspectLatestKey } from './finalState.ts'
-import { type FinishedQuorumRun, formatShortReplicaValue, type QuorumValue } from './finding.ts'
+import { type FinishedQuorumRun, formatShortReplicaValue, isStaleQuorumRead, type QuorumValue } from './finding.ts'
 import { quorumMessageOf } from './obstacles.ts'
 
 interface QuorumRisk extends QuorumValue {
@@ -30,7 +40,9 @@ interface QuorumRisk extends QuorumValue {
 export function listQuorumRisks(run: FinishedQuorumRun): QuorumRisk[] {
   const guarantee = checkGuarantee(run)
   const overlap = measureOverlap(run.scenario.config, !guarantee.isBad)
-  return [guarantee, checkReadQuorums(run), ...countSpareReplicas(run), ...overlap].map((risk) => ({
+  const spares = countSpareReplicas(run)
+  const [tight, ample] = [spares.filter(({ spare }) => spare <= 0), spares.filter(({ spare }) => spare > 0)]
+  return [guarantee, checkReadQuorums(run), ...tight, ...overlap, ...ample].map((risk) => ({
     ...risk,
     isDetail: true,
   }))
@@ -42,10 +54,14 @@ function measureOverlap(config: QuorumConfig, isGuaranteed: boolean): QuorumValu
   const count = Math.max(0, w + r - n)
   const explain = () => ({
     kind: 'quorumsOverlap',
-    outcome: `Every read quorum overlaps every write quorum in at least ${formatCount(count, votes ? 'vote' : 'replica')}`,
-    mechanism: say`W + R = ${w} + ${r} exceeds N = ${n}`,
+    outcome: `Every read quorum overlaps every write quorum in at least ${formatCount(count, votes ? 'vote' : 'replica')}: W + R = ${w} + ${r} exceeds N = ${n}`,
   })
-  const overlap = { id: 'overlap', label: 'Minimum quorum overlap', reading: countReading(count, n) }
+  const overlap = {
+    id: 'overlap',
+    label: 'Smallest overlap of a read and a write quorum',
+    reading: countReading(count),
+    namesItsCause: true,
+  }
   return scheme === 'quorum' ? [{ ...overlap, ...(isGuaranteed && { explain }) }] : []
 }
 
@@ -74,6 +90,13 @@ const takeQuorum = (replicas: readonly string[], size: number, { votes }: Quorum
 const recoverAll = ({ end }: FinishedQuorumRun): QuorumActionInput[] =>
   end.addresses.flatMap((node) => (isNodeUp(end, node) ? [] : { do: 'recover', node: String(node) }))
 
+/** Sends a request in a copy of the final state. A crashed client recovers first. */
+const tryRequest = (
+  run: FinishedQuorumRun,
+  request: QuorumActionInput & { readonly client: string },
+  before: readonly QuorumActionInput[] = [],
+): UserOperation | undefined => run.tryActions([{ do: 'recover', node: request.client }, ...before, request])?.at(-1)
+
 function checkGuarantee(run: FinishedQuorumRun): QuorumRisk {
   const { config, instead = {} } = run.scenario
   const { scheme, ackAfter, sloppy, unreachable, nodes } = config
@@ -90,7 +113,8 @@ function checkGuarantee(run: FinishedQuorumRun): QuorumRisk {
     ...guarantee,
     reading: textReading('No'),
     isBad: true,
-    explain: () => ({ kind: 'guaranteeLost', outcome, mechanism: [cause] }),
+    namesItsCause: true,
+    explain: () => ({ kind: 'guaranteeLost', redundantAfter: 'staleRead', outcome: `${outcome}: ${cause}` }),
     demonstration: actions
       ? { question: 'Can a read miss a write that has succeeded?', label, actions: [...recoverAll(run), ...actions] }
       : undefined,
@@ -144,24 +168,35 @@ function checkReadQuorums(run: FinishedQuorumRun): QuorumRisk {
   const { end } = run
   const { config } = run.scenario
   const { key, replicas, written, get } = prepareRequests(run)
-  const safe = { id: 'nextRead', label: 'Next read', reading: textReading('Not stale') }
-  if (config.scheme !== 'quorum' || written === undefined) return safe
+  const safe = { id: 'nextRead', label: 'A new read can be stale', reading: textReading('No') }
+  if (config.scheme === 'everyone' || written === undefined) return safe
+  const value = formatShortReplicaValue(written.description as QuorumPutRequest)
+  if (config.scheme === 'leader') {
+    const read = tryRequest(run, get)
+    if (!read || !isStaleQuorumRead(read)) return safe
+    const outcome = `A new read would return ${formatShortReplicaValue((read.result as QuorumGetResult).copy)} instead of the acknowledged value ${value}`
+    const explain = () => ({ kind: 'staleQuorum', redundantAfter: 'staleRead', outcome })
+    return { ...safe, reading: textReading('Yes'), isBad: true, about: 'data', explain }
+  }
   const version = versionWrittenByPut(written)
   const stored = (name: string) => valueStoredOnReplica(end, name, key)
   const holders = replicas.filter((name) => hasVersionOrNewer(stored(name), version))
   const lacking = withoutItems(replicas, holders).filter((name) => isNodeUp(end, name))
   if (holders.length === 0 || countVotes(lacking, config.votes) < config.r) return safe
   const from = takeQuorum(lacking, config.r, config)
+  const read = tryRequest(run, { ...get, from }, end.networkPartition ? [{ do: 'heal' }] : [])
+  const { copy } = fieldsOf<QuorumGetResult>(read?.result)
+  if (!read || !didOperationSucceed(read) || hasVersionOrNewer(copy, version)) return safe
   const names = sentenceToText(replicasInSentence(from))
-  const value = formatShortReplicaValue(written.description as QuorumPutRequest)
   return {
     ...safe,
-    reading: textReading('Can be stale'),
+    reading: textReading('Yes'),
     isBad: true,
     explain: () => ({
       kind: 'staleQuorum',
-      outcome: `A new read from ${names} would return ${formatShortReplicaValue(mergeNewestVersions(from.map(stored)))}`,
-      mechanism: say`only ${replicasInSentence(holders)} ${holders.length > 1 ? 'have' : 'has'} the acknowledged value ${value}`,
+      redundantAfter: 'staleRead',
+      outcome: `A new read from ${names} would return ${formatShortReplicaValue(copy)} instead of ${value}`,
+      detail: say`only ${replicasInSentence(holders)} ${holders.length > 1 ? 'have' : 'has'} the acknowledged value ${value}`,
     }),
     demonstration: {
       question: `Does a read still return ${value} if it asks ${names}?`,
@@ -175,11 +210,11 @@ function checkReadQuorums(run: FinishedQuorumRun): QuorumRisk {
   }
 }
 
-/** Counts how many more replicas a read and a write can reach than they need, the smaller number first. */
-function countSpareReplicas(run: FinishedQuorumRun): QuorumRisk[] {
+/** Tries a read and a write, and counts how many more replicas they can reach than they need, the smaller number first. */
+function countSpareReplicas(run: FinishedQuorumRun): (QuorumRisk & { readonly spare: number })[] {
   const { end, scenario } = run
   const { n, w, r, ackAfter, votes, scheme, sloppy, unreachable, nodes } = scenario.config
-  const { replicas, put, get } = prepareRequests(run)
+  const { replicas, written, put, get } = prepareRequests(run)
   const isLeaderBased = scheme === 'leader'
   const candidates = sloppy && !isLeaderBased ? nodes : replicas
   const failover = Math.max(n - Math.max(1, ackAfter), Math.min(ackAfter + 1, n))
@@ -196,13 +231,40 @@ function countSpareReplicas(run: FinishedQuorumRun): QuorumRisk[] {
         : ['write', 'W = ', w]
     const isLocal = !isLeaderBased && unreachable === 'answerLocal'
     const size = isLocal ? 1 : quorum
-    const spare = countVotes(reachable, votes) - size
+    const surplus = countVotes(reachable, votes) - size
+    const succeedsWithout = (crashed: readonly string[]) => {
+      const crashes = crashed.map((node) => ({ do: 'crash', node }) as const)
+      const tried = tryRequest(run, { ...request, client }, crashes)
+      return tried !== undefined && didOperationSucceed(tried)
+    }
+    const isFailing = isLeaderBased ? surplus < 0 : !succeedsWithout([])
+    // A request can need more than its quorum, such as a read that writes back, or a write that a replica refuses.
+    const own = reachable.filter((name) => replicas.includes(name))
+    const listVictims = (first: number) => [
+      ...own.slice(first),
+      ...own.slice(0, first),
+      ...withoutItems(reachable, own),
+    ]
+    const isTolerated = (count: number) =>
+      isLeaderBased || votes || own.every((_, first) => succeedsWithout(listVictims(first).slice(0, count)))
+    let spare = isFailing ? -1 : Math.max(0, surplus)
+    while (spare > 0 && !isTolerated(spare)) spare--
     const unit = votes ? 'vote' : 'replica'
     const node = reachable.findLast((name) => countVotes([name], votes) > spare)
     const crash: QuorumActionInput[] = spare < 0 || node === undefined ? [] : [{ do: 'crash', node }]
-    const names = say`${spare < 0 ? 'only ' : ''}${replicasInSentence(reachable)}`
+    const names = say`${surplus < 0 ? 'only ' : ''}${replicasInSentence(reachable)}`
     const available = reachable.length === 0 ? 'no replica' : names
     const subject = isLeaderBased ? 'A failover' : `A new ${noun} by ${sentenceToText(clientInSentence(client))}`
+    const describeTolerance = (causes: readonly Cause<FinishedQuorumRun>[]) => {
+      const requests = `${capitalize(noun)}s${isLeaderBased || !end.networkPartition ? '' : ` by ${sentenceToText(clientInSentence(client))}`}`
+      if (causes.some(({ without }) => without?.isBad)) return `${subject} would succeed`
+      const failure = votes ? 'lost vote' : 'failure'
+      const tolerated =
+        spare === 0
+          ? `no further ${failure}`
+          : `${formatOnlyIfLower(spare, causes)}${formatCount(spare, failure)}${formatInsteadOf(causes)}`
+      return `${requests} now tolerate ${tolerated}`
+    }
     const demonstration = {
       question: `Does a ${noun} still succeed${spare < 0 ? '' : ` if ${node} crashes`}?`,
       label: spare < 0 ? `Try a ${noun}` : `Crash ${node} and ${noun}`,
@@ -211,18 +273,18 @@ function countSpareReplicas(run: FinishedQuorumRun): QuorumRisk[] {
     return {
       spare,
       id: `spare:${noun}`,
-      label: `Spare ${unit}s for ${noun}s`,
-      reading: spare < 0 ? textReading('No quorum') : countReading(spare, countVotes(candidates, votes)),
-      isBad: spare < 0,
-      ...((spare <= 0 || reachable.length < candidates.length) && {
-        explain: () => ({
-          kind: spare > 0 ? 'spareReplicas' : 'noSpare',
-          outcome:
-            spare < 0
-              ? `${subject} would fail`
-              : `${subject} would have ${spare === 0 ? `no ${unit}` : `${formatCount(spare, unit)}`} to spare`,
-          mechanism: say`a ${noun} needs ${isLocal ? '' : letter}${formatCount(size, unit)}, and ${isLeaderBased ? say`${available} ${reachable.length > 1 ? 'are' : 'is'} reachable` : say`the client can reach ${available}`}`,
-        }),
+      label: `${votes ? 'Lost votes' : 'Failures'} that ${noun}s still tolerate`,
+      reading: isFailing ? textReading(`${capitalize(noun)}s fail`) : countReading(spare),
+      isBad: isFailing,
+      about: request === get && written ? ('data' as const) : undefined,
+      explain: (causes: readonly Cause<FinishedQuorumRun>[]) => ({
+        kind: spare > 0 ? 'spareReplicas' : 'noSpare',
+        redundantAfter: `${noun}Fails`,
+        outcome: isFailing ? `${subject} would fail` : describeTolerance(causes),
+        detail:
+          spare === Math.max(-1, surplus)
+            ? say`a ${noun} needs ${isLocal ? '' : letter}${formatCount(size, unit)}, and ${isLeaderBased ? say`${available} ${reachable.length > 1 ? 'are' : 'is'} reachable` : say`the client can reach ${available}`}`
+            : undefined,
       }),
       demonstration: isLeaderBased || (spare >= 0 && node === undefined) ? undefined : demonstration,
     }

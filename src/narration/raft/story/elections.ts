@@ -16,6 +16,7 @@ import { nodesInSentence } from '../../nodesInSentence.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import type { Cause, ValueExplanation } from '../../story/labStory.ts'
 import { formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import {
   type FinishedRaftRun,
   findRaftEvents,
@@ -36,10 +37,12 @@ export function measureRaftLeadership(run: FinishedRaftRun): [leader: RaftValue,
     {
       id: 'leader',
       label: 'Leader with a majority',
-      reading: textReading(leader ? `${leader[0]}, term ${leader[1].currentTerm}` : 'None'),
+      reading: textReading(leader ? `${leader[0]} in term ${leader[1].currentTerm}` : 'None'),
       // With frozen timers, a connected majority is only waiting for the user to start an election.
       isBad: !leader && !(hasLiveRaftNodeWithFrozenTimers(run.end) && serversConnectedToMajority(run.end).length > 0),
       evidence: leader && [leader[0]],
+      about: 'stuckWork',
+      settledStep: election?.index,
       explain: () =>
         election ? explainElection(run, election) : leader ? explainKeptLeader(run, leader) : explainMissingLeader(run),
     },
@@ -48,12 +51,13 @@ export function measureRaftLeadership(run: FinishedRaftRun): [leader: RaftValue,
       label: 'Leader elected at',
       reading: timeReading(election.time_us),
       isDetail: true,
+      settledStep: election.index,
       // With frozen timers, only pre-vote changes this time by more than the pace of the scenario's script.
       ...((!held || preVote) && {
         explain: (causes) => ({
           kind: 'leaderElected',
           outcome: `${election.node} is elected at ${formatOutcomeTime(election.time_us)}${formatInsteadOf(causes)}`,
-          mechanism: explainElectionTime(run, causes),
+          mechanisms: eventAt(election.index, explainElectionTime(run, causes), true),
         }),
       }),
     },
@@ -78,7 +82,11 @@ function explainElection(run: FinishedRaftRun, election: RaftServerStep): ValueE
     : failure
       ? say`${failure} in term ${term - 1}, and ${winner} then ${victory}`
       : say`${winner} ${start} and ${victory}`
-  return { kind: 'leaderElected', outcome: `${node} becomes the leader of term ${term}`, mechanism }
+  return {
+    kind: 'leaderElected',
+    outcome: `${node} becomes the leader of term ${term}`,
+    mechanisms: eventAt(index, mechanism),
+  }
 }
 
 function explainElectionTime(run: FinishedRaftRun, [cause]: readonly Cause<FinishedRaftRun>[]): Sentence | undefined {
@@ -100,9 +108,11 @@ function explainKeptLeader(run: FinishedRaftRun, [name, { currentTerm }]: NamedR
   return {
     kind: 'leaderKept',
     outcome: `${name} stays the leader of term ${currentTerm}`,
-    mechanism: refusal
-      ? say`the pre-vote of ${nodeInSentence(refusal.fact.candidateId)} was refused while the leader was alive`
-      : say`no message with a higher term has reached it`,
+    mechanisms: eventAt(
+      refusal?.step.index,
+      refusal &&
+        say`the pre-vote of ${nodeInSentence(refusal.fact.candidateId)} was refused while the leader was alive`,
+    ),
   }
 }
 
@@ -115,24 +125,23 @@ function explainMissingLeader(run: FinishedRaftRun): ValueExplanation {
     const server = oldLeader ?? greatest(live, (one) => listVotersReachedBy(end, one).length)
     return {
       kind: 'noMajority',
-      outcome: oldLeader ? outcome : 'No leader can be elected',
-      mechanism: server && describeRaftReach(run, server),
+      outcome: `${oldLeader ? outcome : 'No leader can be elected'}: no server reaches a majority`,
+      detail: server && describeRaftReach(run, server),
     }
   }
   const term = maxOverItems(live, ([, s]) => s.currentTerm)
   if (hasLiveRaftNodeWithFrozenTimers(end)) {
-    const mechanism =
-      explainTermWithoutLeader(run, term) ?? say`the election timers are frozen, so no new election starts`
-    return { kind: 'timersFrozen', outcome: `${outcome} yet`, mechanism }
+    const detail = explainTermWithoutLeader(run, term) ?? say`the election timers are frozen, so no new election starts`
+    return { kind: 'timersFrozen', outcome: `${outcome} yet`, detail }
   }
   const failure = explainTermWithoutLeader(run, term - 1)
   const { timeout_ms, spread_ms } = scenario.config
   const timeouts = spread_ms === 0 ? `exactly ${timeout_ms}` : `${timeout_ms} to ${timeout_ms + spread_ms}`
-  const mechanism =
+  const detail =
     findRaftEvents(run, 'candidacy').length < MIN_CANDIDACIES_OF_LIVELOCK
       ? say`the run ends before a candidate wins`
       : say`elections keep failing with timeouts of ${timeouts} ms${failure ? say`: ${failure}` : ''}`
-  return { kind: 'noElection', outcome, mechanism }
+  return { kind: 'noElection', outcome, detail }
 }
 
 /** Compares the voters that a server reaches at the end of the run with the majority that it needs. */

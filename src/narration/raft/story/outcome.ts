@@ -1,13 +1,14 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { type Sentence, sentenceToText } from '../../../engine/record/stepNote.ts'
-import { isNotUndefined } from '../../../engine/text/collections.ts'
+import { sentenceToText } from '../../../engine/record/stepNote.ts'
+import { isNotUndefined, maxOverItems } from '../../../engine/text/collections.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
 import { findRaftLeader, latestMembershipKnownToServer, raftServersOf } from '../../../protocols/raft/cluster.ts'
 import { lastLogIndex, logTermAt } from '../../../protocols/raft/log.ts'
 import { isFault } from '../../causes/faultActions.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
-import type { ValueExplanation } from '../../story/labStory.ts'
+import type { RunEvent, ValueExplanation } from '../../story/labStory.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { formatLogEntryRange } from '../phrases.ts'
 import { measureRaftLeadership } from './elections.ts'
 import { type FinishedRaftRun, findRaftEvents, type RaftValue } from './history.ts'
@@ -52,14 +53,16 @@ function measureSafety(run: FinishedRaftRun): RaftValue[] {
     {
       id: 'safety',
       label: 'Safety',
+      about: 'data',
       reading: textReading(violation ? 'Violated' : 'Holds'),
+      fullText: violation?.title,
       isBad: violation !== undefined,
       explain: (causes) =>
         violation
           ? {
               kind: 'safetyViolated',
               outcome: `${violation.title}: ${sentenceToText(violation.event)}`,
-              mechanism: [violation.cause],
+              detail: [violation.cause],
             }
           : {
               kind: 'safetyHolds',
@@ -75,7 +78,12 @@ function measureSafety(run: FinishedRaftRun): RaftValue[] {
       isBad: gap !== undefined,
       isDetail: true,
       ...(gap && {
-        explain: () => ({ kind: 'guaranteeLost', outcome: capitalize(gap.risk), mechanism: [gap.effect] }),
+        explain: () => ({
+          kind: 'guaranteeLost',
+          redundantAfter: 'safetyViolated',
+          outcome: capitalize(gap.risk),
+          detail: [gap.effect],
+        }),
       }),
     },
   ]
@@ -92,29 +100,50 @@ function measureLogs(run: FinishedRaftRun): { caughtUp: RaftValue[]; others: Raf
   for (const [name, server] of raftServersOf(end).filter(([one]) => members.includes(one))) {
     const isComplete =
       server.commitIndex >= commitIndex || logTermAt(server, commitIndex) === logTermAt(reference, commitIndex)
-    const mechanism = isComplete ? explainCatchUp(run, name) : undefined
+    const [mechanism] = isComplete ? explainCatchUp(run, name) : []
     const predicate = mechanism ? 'catches up' : isComplete ? 'has every committed entry' : 'lacks a committed entry'
     values[mechanism ? 'caughtUp' : 'others'].push({
       id: `log:${name}`,
       label: `Log of ${name}`,
       reading: textReading(isComplete ? 'Up to date' : 'Behind'),
       isDetail: true,
-      explain: () => ({ kind: isComplete ? 'logComplete' : 'logBehind', outcome: `${name} ${predicate}`, mechanism }),
+      explain: () => ({
+        kind: isComplete ? 'logComplete' : 'logBehind',
+        outcome: `${name} ${predicate}`,
+        mechanisms: mechanism && [mechanism],
+      }),
     })
   }
   return values
 }
 
-/** Says how a follower got the entries that it lacked at its last recovery. Returns undefined if it got none. */
-function explainCatchUp(run: FinishedRaftRun, name: string): Sentence | undefined {
-  const recovery = run.recording.steps.findLast(({ kind, node }) => kind === 'recover' && node === name)
-  const now = run.end.state(name)
-  if (recovery?.after?.role !== 'follower' || now?.role !== 'follower') return undefined
+/** Says how a follower got the entries that others had at its last recovery. Returns nothing if it had not fallen behind. */
+function explainCatchUp(run: FinishedRaftRun, name: string): RunEvent[] {
+  const { recording } = run
+  const recovery = recording.steps.findLast(({ kind, node }) => kind === 'recover' && node === name)
+  if (recovery?.after?.role !== 'follower' || run.end.state(name)?.role !== 'follower') return []
   const find = (kind: 'snapshotInstall' | 'truncation') =>
-    findRaftEvents(run, kind).find(({ node, index }) => node === name && index > recovery.index)?.from
-  const [installer, repairer] = [find('snapshotInstall'), find('truncation')]
-  if (installer) return say`leader ${nodeInSentence(installer)} sent it a snapshot in place of the discarded entries`
-  if (repairer) return say`leader ${nodeInSentence(repairer)} replaced its conflicting entries through AppendEntries`
-  const [first, last] = [lastLogIndex(recovery.after) + 1, lastLogIndex(now)]
-  return first > last ? undefined : say`the leader sent it ${formatLogEntryRange(first, last)} through AppendEntries`
+    findRaftEvents(run, kind).find(({ node, index }) => node === name && index > recovery.index)
+  const [installation, repair] = [find('snapshotInstall'), find('truncation')]
+  if (installation?.from)
+    return eventAt(
+      installation.index,
+      say`leader ${nodeInSentence(installation.from)} sent it a snapshot in place of the discarded entries`,
+    )
+  if (repair?.from)
+    return eventAt(
+      repair.index,
+      say`leader ${nodeInSentence(repair.from)} replaced its conflicting entries through AppendEntries`,
+    )
+  const first = lastLogIndex(recovery.after) + 1
+  const last = maxOverItems(raftServersOf(recording.frame(recovery.index)), ([, server]) => server.commitIndex)
+  const arrival = recording
+    .stateChangingSteps(name)
+    .find(({ index, after }) => index > recovery.index && after?.role === 'follower' && lastLogIndex(after) >= last)
+  return first > last
+    ? []
+    : eventAt(
+        arrival?.index,
+        say`the leader sent it the missing ${formatLogEntryRange(first, last)} through AppendEntries`,
+      )
 }

@@ -2,7 +2,6 @@ import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { addToCount } from '../../../engine/text/collections.ts'
 import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import { raftServersOf } from '../../../protocols/raft/cluster.ts'
 import { logIncludingSnapshot } from '../../../protocols/raft/log.ts'
@@ -13,10 +12,11 @@ import type {
   RaftRequestOutcome,
   RaftServerState,
 } from '../../../protocols/raft/state.ts'
-import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { formatInsteadOf, formatOtherResult } from '../../causes/findCauses.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
-import type { Cause, ValueExplanation } from '../../story/labStory.ts'
+import type { Cause, RunEvent, ValueExplanation } from '../../story/labStory.ts'
 import { formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt, numberRepeatedNames } from '../../story/storyParts.ts'
 import { type FinishedRaftRun, findLogIndicesOfRequest, findRaftEvents, type RaftValue } from './history.ts'
 
 const MAX_QUOTED_LENGTH = 12
@@ -44,22 +44,28 @@ export function measureRaftRequests(run: FinishedRaftRun): {
 } {
   const requests = run.recording.operationRecords
   const values: ReturnType<typeof measureRaftRequests> = { unanswered: [], answered: [], durations: [] }
-  const counts = new Map<string, number>()
-  for (const record of requests) {
+  const names = numberRepeatedNames(requests.map(nameRaftRequest))
+  for (const [i, record] of requests.entries()) {
     const { node, description, invoked_us, returned_us = 0, result } = record.operation
-    const name = nameRaftRequest(record)
-    addToCount(counts, name)
-    const number = counts.get(name) === 1 ? '' : ` (${counts.get(name)})`
+    const name = names[i] as string
     const request = run.recording.step(record.invokedStep)?.action ?? 0
     const id = run.idOfAction(request)
-    const common = { id: `request:${id}`, label: capitalize(name) + number, request, isDetail: requests.length > 1 }
+    const common = {
+      id: `request:${id}`,
+      label: capitalize(name),
+      about: 'request',
+      request,
+      settledStep: record.returnedStep,
+      isDetail: requests.length > 1,
+    } as const
     if (!isAnswered(record)) {
       // Raft has not failed if the client is down, or if the scenario has frozen the timers before the reply.
       const isBad = result !== undefined || (isNodeUp(run.end, node) && !run.end.state(node)?.isHeld)
       const explain = (): ValueExplanation => ({
         kind: 'requestUnanswered',
         outcome: `Client ${node} gets no reply to its ${name}`,
-        mechanism: explainMissingReply(run, record),
+        mechanisms: listLossesOfRequest(run, record),
+        detail: explainMissingReply(run, record),
       })
       values.unanswered.push({
         ...common,
@@ -73,14 +79,15 @@ export function measureRaftRequests(run: FinishedRaftRun): {
     }
     const isRead = (description as RaftClientRequest).do === 'get'
     const reading = textReading(isRead ? `Returns ${formatRaftReadResult(record)}` : 'Succeeds')
-    values.answered.push({ ...common, reading, explain: (causes) => explainReply(run, record, causes) })
+    values.answered.push({ ...common, reading, explain: (causes) => explainReply(run, record, name, causes) })
     const explain = (causes: readonly Cause<FinishedRaftRun>[]): ValueExplanation => ({
       kind: 'requestAnswered',
       outcome: `The ${name} takes ${formatOutcomeTime(returned_us - invoked_us)}${formatInsteadOf(causes)}`,
     })
     values.durations.push({
       id: `duration:${id}`,
-      label: `Time for ${name}${number}`,
+      label: `Time for ${name}`,
+      settledStep: record.returnedStep,
       reading: timeReading(returned_us - invoked_us),
       request,
       isDetail: true,
@@ -110,43 +117,36 @@ function traceRequest(run: FinishedRaftRun, { operation, invokedStep }: Operatio
   return { attempts, reply, commit, indexIn }
 }
 
-const MEMBERSHIP_REASONS = {
-  joint: 'majorities of the old and the new members committed C(old,new), and then C(new) was committed',
-  single: 'the leader changed one member at a time and committed each C(new) entry before the next',
-  direct: 'a majority of the new members stored C(new), although a direct change is not always safe',
-}
-
 function explainReply(
   run: FinishedRaftRun,
   request: OperationRecord,
+  name: string,
   causes: readonly Cause<FinishedRaftRun>[],
 ): ValueExplanation {
   const { config, without } = run.scenario
   const asked = request.operation.description as RaftClientRequest
   const replier = say`leader ${nodeInSentence(run.recording.step(request.returnedStep)?.from ?? '')}`
-  const explain = (predicate: string, mechanism: Sentence | undefined): ValueExplanation => ({
+  const explain = (predicate: string, detail: Sentence | undefined): ValueExplanation => ({
     kind: 'requestAnswered',
-    outcome: `The ${nameRaftRequest(request)} ${predicate}`,
-    mechanism,
+    outcome: `The ${name} ${predicate}`,
+    detail,
   })
   if (asked.do === 'put') return explain('is committed', explainCommit(run, request))
   if (asked.do === 'change') {
     const isNeeded = raftServersOf(run.end).some(([, server]) =>
       logIncludingSnapshot(server).some(({ command }) => command.do === 'configure'),
     )
-    return explain('succeeds', [
-      isNeeded ? MEMBERSHIP_REASONS[config.membership] : 'the cluster already has these members',
-    ])
+    return explain('succeeds', isNeeded ? undefined : ['the cluster already has these members'])
   }
   // A change that has saved the read explains the reply, but not the value.
-  if (causes.some((cause) => cause.without?.isBad)) return explain('succeeds', say`${replier} reached a majority`)
+  if (causes.some((cause) => cause.without?.isBad)) return explain('succeeds', undefined)
   const method = !config.readIndex
     ? 'ordered it after all committed writes in the log'
     : without?.includes('serve.confirm')
       ? 'answered from its own state without asking a majority'
       : 'answered only after a majority had confirmed its leadership'
   return explain(
-    `returns ${formatRaftReadResult(request)}`,
+    `returns ${formatRaftReadResult(request)}${formatOtherResult(causes)}`,
     explainIgnoredRetry(run, request) ?? say`${replier} ${method}`,
   )
 }
@@ -175,21 +175,35 @@ function explainCommit(run: FinishedRaftRun, request: OperationRecord): Sentence
     : say`leader ${nodeInSentence(node)} stored it on a majority of the servers`
 }
 
-/** Says how far a request has come. */
-function explainMissingReply(run: FinishedRaftRun, request: OperationRecord): Sentence | undefined {
-  const { recording, end } = run
-  const { attempts, reply, commit, indexIn } = traceRequest(run, request)
-  if (attempts.length === 0) return say`the client never sent it`
+/** Returns the events in which a request has lost its reply or its entry. */
+function listLossesOfRequest(run: FinishedRaftRun, request: OperationRecord): RunEvent[] {
+  const { reply, commit, indexIn } = traceRequest(run, request)
   if (reply && reply.sentStep > request.returnedStep)
-    return say`no leader could complete it before the client gave up, and ${nodeInSentence(reply.from)} did so only afterward`
+    return eventAt(
+      reply.sentStep,
+      say`leader ${nodeInSentence(reply.from)} completed it only after the client had given up`,
+      true,
+    )
   if (reply)
-    return say`leader ${nodeInSentence(reply.from)} completed the request, but the client never received the reply`
-  const asked = request.operation.description as RaftClientRequest
-  if (commit && asked.do !== 'change') return say`leader ${nodeInSentence(commit.node)} committed it, but sent no reply`
+    return eventAt(
+      reply.endStep,
+      say`leader ${nodeInSentence(reply.from)} completed the request, but the client never received the reply`,
+    )
   const overwrite = findRaftEvents(run, 'truncation').findLast(
     ({ before, after }) => indexIn(before) > 0 && indexIn(after) === 0,
   )
-  if (overwrite?.from) return say`leader ${nodeInSentence(overwrite.from)} overwrote the uncommitted entry`
+  return commit || !overwrite?.from
+    ? []
+    : eventAt(overwrite.index, say`leader ${nodeInSentence(overwrite.from)} overwrote the uncommitted entry`)
+}
+
+/** Says how far a request has come. */
+function explainMissingReply(run: FinishedRaftRun, request: OperationRecord): Sentence | undefined {
+  const { recording, end } = run
+  const { attempts, commit, indexIn } = traceRequest(run, request)
+  if (attempts.length === 0) return say`the client never sent it`
+  const asked = request.operation.description as RaftClientRequest
+  if (commit && asked.do !== 'change') return say`leader ${nodeInSentence(commit.node)} committed it, but sent no reply`
   const servers = raftServersOf(end)
   const holders = servers.filter(([, server]) => indexIn(server) > 0).length
   const tooOld = run

@@ -5,7 +5,7 @@ import { withoutItems } from '../../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { findRaftLeader, latestMembershipKnownToServer } from '../../../protocols/raft/cluster.ts'
 import type { RaftActionInput, RaftConfig } from '../../../protocols/raft/config.ts'
-import { formatInsteadOf } from '../../causes/findCauses.ts'
+import { formatInsteadOf, formatOnlyIfLower } from '../../causes/findCauses.ts'
 import type { SuggestedChange } from '../../story/labStory.ts'
 import { countReading } from '../../story/outcome.ts'
 import { describeRaftReach } from './elections.ts'
@@ -33,16 +33,16 @@ export function measureRaftFaultTolerance(run: FinishedRaftRun): RaftValue | und
   const more = reached.length < members.length ? 'more ' : ''
   return {
     id: 'faultTolerance',
-    label: 'Crashes still tolerated',
-    reading: countReading(spare, Math.floor((members.length - 1) / 2)),
+    label: 'Crashes that the cluster still tolerates',
+    reading: countReading(spare),
     evidence: withoutItems(members, reached),
     explain: (causes) => ({
       kind: 'faultTolerance',
       outcome:
         spare === 0
           ? `Leader ${leader} has a majority, but one ${more}crash would stop all commits`
-          : `Leader ${leader} has a majority and can tolerate ${spare} ${more}${spare === 1 ? 'crash' : 'crashes'}${formatInsteadOf(causes)}`,
-      mechanism: describeRaftReach(run, [leader, state]),
+          : `Leader ${leader} has a majority and can tolerate ${formatOnlyIfLower(spare, causes)}${spare} ${more}${spare === 1 ? 'crash' : 'crashes'}${formatInsteadOf(causes)}`,
+      detail: describeRaftReach(run, [leader, state]),
     }),
   }
 }

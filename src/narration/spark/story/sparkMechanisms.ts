@@ -1,6 +1,7 @@
 // Says which work a finished Spark program has done or repeated.
+
 import { greatest } from 'd3-array'
-import { distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
+import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { Rdd } from '../../../protocols/spark/program/types.ts'
 import { findCachedInputOfTask, sparkDriverOf } from '../../../protocols/spark/state.ts'
@@ -9,31 +10,19 @@ import { nodesInSentence } from '../../nodesInSentence.ts'
 import { nodeInSentence, say } from '../../sentence.ts'
 import { explainWaitOfJob, findJobEnd } from '../../story/jobFaults.ts'
 import type { Cause, ValueExplanation } from '../../story/labStory.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import { formatCacheAndShuffleFileCounts, formatRddName, formatRddPartition } from '../phrases.ts'
 import { type FinishedSparkRun, subjectsOfRdd, summarizeSparkTasks } from './sparkSummary.ts'
 
 type SparkCause = Cause<FinishedSparkRun>
-type SparkMechanism = Pick<ValueExplanation, 'mechanism' | 'subjects'>
+type SparkMechanism = Pick<ValueExplanation, 'mechanisms' | 'subjects'>
 
 /** @param causes the changes without which the program finishes at another time. */
 export function explainTimeOfProgram(run: FinishedSparkRun, causes: readonly SparkCause[]): SparkMechanism {
   const delayOf = ({ repeated }: SparkCause) => (findJobEnd(run)?.time_us ?? 0) - (findJobEnd(repeated)?.time_us ?? 0)
   const cause = greatest(causes, delayOf)
-  if (cause?.change.settings?.includes('config.executors')) return explainParallelism(run, cause, delayOf(cause) > 0)
   if (cause === undefined || cause.change.settings || delayOf(cause) <= 0) return {}
-  return explainRecovery(run, cause) ?? { mechanism: explainWaitOfJob(run, cause, causes.length === 1) }
-}
-
-function explainParallelism(run: FinishedSparkRun, { repeated }: SparkCause, isSlower: boolean): SparkMechanism {
-  const [count = 0, other = 0] = [run, repeated].map(({ end }) => Object.keys(sparkDriverOf(end).executors).length)
-  const tasks = maxOverItems(sparkDriverOf(run.end).stages, ({ partitions }) => partitions.length)
-  if (Math.min(count, other) >= tasks || isSlower !== count < other) return {}
-  const executors = formatCount(count, 'executor')
-  return {
-    mechanism: [
-      `the ${tasks} tasks of a stage ${isSlower ? 'have to share' : 'can use'} ${executors}, and an executor runs one task at a time`,
-    ],
-  }
+  return explainRecovery(run, cause) ?? { mechanisms: explainWaitOfJob(run, cause, causes.length === 1) }
 }
 
 /** Says which work the program repeated after the driver had marked an executor lost. */
@@ -50,15 +39,29 @@ function explainRecovery(run: FinishedSparkRun, cause: SparkCause): SparkMechani
   if (first && restored.length + files === 1) {
     const partition = formatRddPartition(sparkDriverOf(run.end).rdds[first.rdd] as Rdd, first.partition)
     return {
-      mechanism: say`the driver marked ${names} lost, so ${nodeInSentence(first.executor)} recomputed the cached ${partition} from the lineage`,
+      mechanisms: eventAt(
+        losses[0]?.index,
+        say`the driver marked ${names} lost, so ${nodeInSentence(first.executor)} recomputed the cached ${partition} from the lineage`,
+      ),
       subjects: subjectsOfRdd(run, first),
     }
   }
   const data = formatCacheAndShuffleFileCounts(restored.length, files)
-  if (data) return { mechanism: say`the driver marked ${names} lost, so Spark recomputed ${data} from the lineage` }
+  if (data)
+    return {
+      mechanisms: eventAt(
+        losses[0]?.index,
+        say`the driver marked ${names} lost, so Spark recomputed ${data} from the lineage`,
+      ),
+    }
   const interrupted = now.launched.length - now.done.length - (without.launched.length - without.done.length)
   return interrupted > 0
-    ? { mechanism: say`the driver marked ${names} lost and ran ${formatCount(interrupted, 'unfinished task')} again` }
+    ? {
+        mechanisms: eventAt(
+          losses[0]?.index,
+          say`the driver marked ${names} lost and ran ${formatCount(interrupted, 'unfinished task')} again`,
+        ),
+      }
     : undefined
 }
 
@@ -73,7 +76,6 @@ export function explainDataFlow(run: FinishedSparkRun): Omit<ValueExplanation, '
     const isReadAgain = uncached.some(({ rdd }) => rdds[rdd]?.splits !== undefined)
     return {
       outcome: `Spark ${isReadAgain ? 'read the file again and ' : ''}ran ${formatCount(times, 'task')} that recomputed ${nameOf(repeated)}`,
-      mechanism: ['it keeps no RDD in memory without cache()'],
       subjects: subjectsOfRdd(run, repeated),
     }
   }
@@ -81,14 +83,12 @@ export function explainDataFlow(run: FinishedSparkRun): Omit<ValueExplanation, '
   if (read && restored.length === 0)
     return {
       outcome: `Spark computed ${nameOf(read)} only once`,
-      mechanism: ['cache() kept it in memory for later tasks'],
       subjects: subjectsOfRdd(run, read),
     }
   const shuffles = new Set(stages.flatMap(({ shuffle }) => shuffle ?? [])).size
   return shuffles === 0
-    ? { outcome: 'Spark needed no shuffle', mechanism: ['all dependencies are narrow'] }
+    ? { outcome: 'Spark needed no shuffle' }
     : {
         outcome: `Spark needed ${formatCount(shuffles, 'shuffle')}`,
-        mechanism: ['a wide dependency brings together records from several partitions'],
       }
 }

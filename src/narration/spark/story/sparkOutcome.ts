@@ -56,23 +56,19 @@ function describeResult(run: FinishedSparkRun): string {
 
 function measureStatus(run: FinishedSparkRun): SparkValue {
   const { status, failure, results, application } = sparkDriverOf(run.end)
-  const value = { id: 'program', label: 'Program' }
+  const value = { id: 'program', label: 'Program', about: 'request' } as const
   const explained = (text: string, isBad: boolean, kind: string, outcome: string, reason?: string): SparkValue => ({
     ...value,
     reading: textReading(text),
     isBad,
-    explain: () => ({ kind, outcome, mechanism: reason === undefined ? undefined : [reason] }),
+    explain: () => ({ kind, outcome, detail: reason === undefined ? undefined : [reason] }),
   })
   if (failure) {
-    const reason =
-      failure.kind === 'driverCrashed'
-        ? 'the lineage and the schedule of the tasks were only in the memory of the driver'
-        : formatSparkProgramFailure(failure)
-    return explained('Fails', true, 'programFailed', 'The program fails', reason)
+    const reason = failure.kind === 'driverCrashed' ? undefined : `: ${formatSparkProgramFailure(failure)}`
+    return explained('Fails', true, 'programFailed', `The program fails${reason ?? ''}`)
   }
   if (isWaitingForExecutors(run.end)) {
-    const reason = 'the driver has marked every executor lost, and waits for an executor to register'
-    return explained('Blocked', true, 'noExecutors', 'The program cannot continue', reason)
+    return explained('Blocked', true, 'noExecutors', 'The program cannot continue: the driver has no executor left')
   }
   if (status === 'idle') {
     const reason = 'the driver has not started the program'
@@ -99,7 +95,7 @@ function explainResult(run: FinishedSparkRun): ValueExplanation {
 
 function measureTime(run: FinishedSparkRun): SparkValue {
   const end = hasFinished(run) ? findJobEnd(run) : undefined
-  const value = { id: 'programTime', label: 'Finishes after', reading: textReading('No end') }
+  const value = { id: 'programTime', label: 'Time of the program', reading: textReading('Never ends') }
   if (end === undefined) return value
   return {
     ...value,

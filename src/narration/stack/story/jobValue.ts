@@ -1,4 +1,3 @@
-import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import type { PhraseTable } from '../../../engine/text/phraseTable.ts'
@@ -7,9 +6,10 @@ import { formatJobFailure, rootCauseOfFailure } from '../../../protocols/mapredu
 import { getMapReduceClusterInStack, listJobTasksInStack } from '../../../protocols/stack/layers.ts'
 import { listAffectedSteps } from '../../causes/experimentEvidence.ts'
 import { formatInsteadOf } from '../../causes/findCauses.ts'
-import { explainWaitOfJob, findJobEnd } from '../../story/jobFaults.ts'
-import type { Cause } from '../../story/labStory.ts'
+import { explainWaitOfJob, findJobEnd, findLastStepWithMilestone } from '../../story/jobFaults.ts'
+import type { Cause, RunEvent } from '../../story/labStory.ts'
 import { formatOutcomeTime, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt } from '../../story/storyParts.ts'
 import type { FinishedStackRun, StackValue } from './stackRun.ts'
 
 const WORK_BY_TIMEOUT: PhraseTable = {
@@ -25,12 +25,17 @@ export const countRepeatedTasks = ({ end }: FinishedStackRun): number =>
 /** Returns the job's duration, or the reason why it has none. */
 export function measureStackJob(run: FinishedStackRun, submitted_us: number): StackValue {
   const { phase, why } = getMapReduceClusterInStack(run.end).client
-  const withStatus = (text: string, kind: string, outcome: string, mechanism?: string): StackValue => ({
+  const withStatus = (text: string, kind: string, outcome: string, reason?: string): StackValue => ({
     id: 'job',
-    label: 'Job time',
+    label: 'Time of the job',
+    about: 'request',
     reading: textReading(text),
     isBad: phase !== 'idle',
-    explain: () => ({ kind, outcome, mechanism: mechanism ? [mechanism] : undefined }),
+    explain: () => ({
+      kind,
+      outcome,
+      mechanisms: eventAt(findLastStepWithMilestone(run, 'jobFailed')?.index, reason ? [reason] : undefined),
+    }),
   })
   if (phase === 'idle') return withStatus('Not submitted', 'noJob', 'The job has not been submitted')
   if (why) return withStatus('Failed', 'jobFailed', 'The job fails', formatJobFailure(rootCauseOfFailure(why)))
@@ -39,19 +44,19 @@ export function measureStackJob(run: FinishedStackRun, submitted_us: number): St
   const time_us = end.time_us - submitted_us
   return {
     id: 'job',
-    label: 'Job time',
+    label: 'Time of the job',
     reading: timeReading(time_us),
     explain: (causes) => ({
       kind: 'jobDone',
       outcome: `The job takes ${formatOutcomeTime(time_us)}${formatInsteadOf(causes)}`,
-      mechanism: causes[0] && explainDuration(run, causes[0], end.index),
+      mechanisms: causes[0] && explainDuration(run, causes[0], end.index),
     }),
   }
 }
 
-function explainDuration(run: FinishedStackRun, cause: Cause<FinishedStackRun>, endStep: number): Sentence | undefined {
+function explainDuration(run: FinishedStackRun, cause: Cause<FinishedStackRun>, endStep: number): RunEvent[] {
   const otherEnd = findJobEnd(cause.repeated)
-  if (otherEnd && otherEnd.time_us > Number(run.recording.step(endStep)?.time_us)) return undefined
+  if (otherEnd && otherEnd.time_us > Number(run.recording.step(endStep)?.time_us)) return []
   const affected = listAffectedSteps(run, cause).filter(({ index }) => index < endStep)
   const timeouts = affected.flatMap(({ kind, input }) =>
     kind === 'timer' ? (WORK_BY_TIMEOUT[String(fieldsOf(input).kind)] ?? []) : [],
@@ -64,5 +69,7 @@ function explainDuration(run: FinishedStackRun, cause: Cause<FinishedStackRun>, 
       : isAgentDead && 'Mesos waited for an agent’s reports before it marked the agent dead',
     repeated > countRepeatedTasks(cause.repeated) && `the jobtracker ran ${formatCount(repeated, 'task')} again`,
   ].filter(Boolean)
-  return clauses.length > 0 ? [clauses.join(', and ')] : explainWaitOfJob(run, cause)
+  return clauses.length > 0
+    ? eventAt(affected.find(({ kind }) => kind === 'timer')?.index, [clauses.join(', and ')])
+    : explainWaitOfJob(run, cause)
 }

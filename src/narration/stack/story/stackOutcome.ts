@@ -7,7 +7,6 @@ import {
   layerConsidersMachineAlive,
   machineNamesInWorld,
 } from '../../../protocols/stack/layers.ts'
-import { formatInsteadOf } from '../../causes/findCauses.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
 import { countRepeatedTasks, measureStackJob } from './jobValue.ts'
 import type { FinishedStackRun, StackValue } from './stackRun.ts'
@@ -43,15 +42,15 @@ function measureGuarantees({ scenario }: FinishedStackRun): StackValue[] {
   const { quorum, mapreduce } = scenario.config.parts
   const { n, w, r } = quorum
   const isDisjoint = w + r <= n
-  const tolerance = (id: string, subject: string, count: number, mechanism: string): StackValue => ({
+  const tolerance = (id: string, subject: string, count: number, rule: string): StackValue => ({
     id,
     label: `Failures that ${subject.toLowerCase()} tolerate`,
     reading: countReading(count),
     isDetail: true,
-    explain: (causes) => ({
+    namesItsCause: true,
+    explain: () => ({
       kind: id,
-      outcome: `${subject} tolerate ${formatCount(count, 'failure')}${formatInsteadOf(causes)}`,
-      mechanism: [mechanism],
+      outcome: `${subject} tolerate ${formatCount(count, 'failure')}: ${rule}`,
     }),
   })
   const copies = formatCount(mapreduce.replication, 'replica')
@@ -61,11 +60,11 @@ function measureGuarantees({ scenario }: FinishedStackRun): StackValue[] {
       label: 'Quorums overlap',
       reading: textReading(isDisjoint ? 'Not always' : 'Always'),
       isBad: isDisjoint,
+      namesItsCause: true,
       isDetail: true,
       explain: () => ({
         kind: isDisjoint ? 'quorumsDisjoint' : 'quorumsOverlap',
-        outcome: isDisjoint ? 'A read can miss a stored count' : 'Every read quorum overlaps every write quorum',
-        mechanism: [`W + R = ${w} + ${r} ${isDisjoint ? 'does not exceed' : 'exceeds'} N = ${n}`],
+        outcome: `${isDisjoint ? 'A read can miss a stored count' : 'Every read quorum overlaps every write quorum'}: W + R = ${w} + ${r} ${isDisjoint ? 'does not exceed' : 'exceeds'} N = ${n}`,
       }),
     },
     tolerance('readTolerance', 'Reads', n - r, `a read needs R = ${r} of N = ${n} replicas`),
@@ -97,9 +96,6 @@ function measureMachine({ end, recording }: FinishedStackRun, name: string): Sta
   const explain: StackValue['explain'] = () => ({
     kind: 'machineBack',
     outcome: `${isInAllLayers ? 'All five layers' : `${layers} of 5 layers`} use ${name} again`,
-    mechanism: isInAllLayers
-      ? ['Mesos offers its resources, the namenode counts its replicas, and Chord has it in the ring']
-      : undefined,
   })
   return {
     id: `machine:${name}`,

@@ -36,7 +36,8 @@ export function measureStoredCounts(run: FinishedStackRun): [counts: StackValue,
   return [
     {
       id: 'counts',
-      label: 'Counts available',
+      label: 'Counts on a running machine',
+      about: 'data',
       reading: countReading(stored.length, words.length),
       isBad: missing.length > 0,
       explain: () =>
@@ -44,12 +45,12 @@ export function measureStoredCounts(run: FinishedStackRun): [counts: StackValue,
           ? {
               kind: 'countsStored',
               outcome: `The store has all ${words.length} counts`,
-              mechanism: [explainStorage(run)],
+              detail: describeNewReplicas(run),
             }
           : {
               kind: 'countsUnavailable',
               outcome: `The store lacks ${missing.length} of ${formatCount(words.length, 'count')}`,
-              mechanism: explainMissingCounts(run, missing),
+              detail: explainMissingCounts(run, missing),
               subjects: { keys: [missing[0]] },
             },
     },
@@ -68,13 +69,12 @@ export function measureStoredCounts(run: FinishedStackRun): [counts: StackValue,
   ]
 }
 
-function explainStorage(run: FinishedStackRun): string {
-  const { n } = run.scenario.config.parts.quorum
+function describeNewReplicas(run: FinishedStackRun): [string] | undefined {
   const placed = new Map(listStoreOperations(run, 'put').map((put) => [requestOf(put).key, requestOf(put).replicas]))
   const added = distinctItems([...placed].flatMap(([word, first]) => withoutItems(listLiveHolders(run, word), first)))
   return added.length > 0
-    ? `the remaining replicas kept them, and ${formatTruncatedList(added.sort(), added.length)} got new copies after Chord repaired its ring`
-    : `MapReduce counted the input from HDFS on resources from Mesos, and Chord placed each count on N = ${n} replicas`
+    ? [`${formatTruncatedList(added.sort(), added.length)} got new replicas after Chord repaired its ring`]
+    : undefined
 }
 
 function explainMissingCounts(run: FinishedStackRun, missing: readonly string[]): [string] | undefined {
@@ -115,10 +115,11 @@ export function measureStackReads(run: FinishedStackRun): StackValue[] {
       reading: textReading(answer ? (copy?.value ?? 'No count') : 'Failed'),
       isBad: answer === undefined,
       request: index,
+      about: 'request',
       explain: () => ({
         kind: answer ? 'readAnswered' : 'readFailed',
         outcome: `The read of “${key}” ${answer ? `returns ${copy?.value ?? 'no count'}` : 'fails'}`,
-        mechanism: [explainRead(run, answer)],
+        detail: [explainRead(run, answer)],
         subjects: { keys: [key] },
       }),
     }

@@ -111,7 +111,7 @@ export function describeThreadsEnding(snapshot: ThreadsSnapshot, isCausedByDisab
     return {
       ...ending,
       outcome: `The counter ends at ${outcome.count} instead of ${memory.setup.threads * memory.setup.rounds}`,
-      mechanism: say`${disabled ? `${disabled}, and ` : ''}${nodesInSentence(snapshot.violators)} overwrote another thread’s update after reading an old value`,
+      detail: say`${disabled ? `${disabled}, and ` : ''}${nodesInSentence(snapshot.violators)} overwrote another thread’s update after reading an old value`,
     }
   }
   if (outcome === undefined && livelocked.length > 0)
@@ -121,21 +121,21 @@ export function describeThreadsEnding(snapshot: ThreadsSnapshot, isCausedByDisab
       isBad: true,
       outcome:
         livelocked.length > 1 ? 'The philosophers are in a livelock' : `${livelocked[0]} keeps retrying without eating`,
-      mechanism: [
+      detail: [
         `${disabled ? `${disabled}, and ` : ''}${livelocked.length > 1 ? 'each' : livelocked[0]} finds the second fork taken, releases the first and tries again`,
       ],
     }
   if (outcome === undefined) {
     const awaitsUser = memory.scheduler === 'hand'
-    const mechanism = awaitsUser
+    const detail = awaitsUser
       ? say`you choose the next thread, and ${nodesInSentence(ready)} can run`
       : say`the run has reached its time limit`
-    const unfinished = { kind: 'unfinished', outcome: 'The program has not finished', mechanism, awaitsUser }
+    const unfinished = { kind: 'unfinished', outcome: 'The program has not finished', detail, awaitsUser }
     return { ...unfinished, reading: 'Not finished', isBad: false }
   }
   if (outcome.kind === 'threadKilled') {
     const outcome = 'Not every thread finishes'
-    return { kind: 'threadKilled', reading: 'Incomplete', isBad: true, outcome, mechanism: describeStop(snapshot) }
+    return { kind: 'threadKilled', reading: 'Incomplete', isBad: true, outcome, detail: describeStop(snapshot) }
   }
   const text = formatThreadsOutcome(outcome)
   const prefix = { counter: 'The counter ends at ', haircuts: 'The barber gives ' }[outcome.kind as string]
@@ -147,13 +147,13 @@ export function describeThreadsEnding(snapshot: ThreadsSnapshot, isCausedByDisab
       reading: capitalize(text),
       isBad: true,
       outcome: result,
-      mechanism: cause ? [cause] : undefined,
+      detail: cause ? [cause] : undefined,
     }
   }
   const cause = variant === correctVariant ? reason : `in this interleaving ${FAULTY_VARIANTS[program][1]}`
   // These reasons hold only for the complete program.
-  const mechanism = without.length === 0 ? [cause] : undefined
-  return { kind: 'succeeded', reading: 'Correct', isBad: false, outcome: result, mechanism }
+  const detail = without.length === 0 ? [cause] : undefined
+  return { kind: 'succeeded', reading: 'Correct', isBad: false, outcome: result, detail }
 }
 
 export function explainThreadBlocking(snapshot: ThreadsSnapshot, disabled?: string): ValueExplanation {
@@ -169,32 +169,32 @@ export function explainThreadBlocking(snapshot: ThreadsSnapshot, disabled?: stri
     return {
       ...blocked,
       kind: 'deadlock',
-      mechanism: say`${nodesInSentence(unanswered)} got no reply from the shared memory`,
+      detail: say`${nodesInSentence(unanswered)} got no reply from the shared memory`,
     }
   if (blockedByKilled.length > 0)
-    return { ...blocked, mechanism: say`${waits}, and ${nodesInSentence(killed)} will never run again` }
+    return { ...blocked, detail: say`${waits}, and ${nodesInSentence(killed)} will never run again` }
   const deadlock = { kind: 'deadlock', outcome: 'The threads deadlock' }
-  if (disabled) return { ...deadlock, mechanism: say`${disabled}, so ${waits}` }
+  if (disabled) return { ...deadlock, detail: say`${disabled}, so ${waits}` }
   if (deadlockCycle.length > 1) {
     const lock = code.program.lockNoun ?? 'lock'
     return {
       ...deadlock,
       outcome: `${formatCount(deadlockCycle.length, 'thread')} deadlock`,
-      mechanism: say`each holds a ${lock} and waits for the ${lock} of the next, in a cycle`,
+      detail: say`each holds a ${lock} and waits for the ${lock} of the next, in a cycle`,
     }
   }
   // The known bug is certain only if nothing else is wrong.
   const isOwnBug = variant !== CORRECT_THREAD_VARIANTS[program][0] && without.length + killed.length === 0
   return {
     ...deadlock,
-    mechanism: isOwnBug ? [program === 'barber' ? LOST_WAKE_UP : FAULTY_VARIANTS[program][0]] : waits,
+    detail: isOwnBug ? [program === 'barber' ? LOST_WAKE_UP : FAULTY_VARIANTS[program][0]] : waits,
   }
 }
 
 export function explainThreadViolation(
   snapshot: ThreadsSnapshot,
   isCausedByDisabledLine = false,
-): (ValueExplanation & { readonly mechanism: Sentence }) | undefined {
+): (ValueExplanation & { readonly detail: Sentence }) | undefined {
   const { violation, violators, memory } = snapshot
   if (violation === undefined) return undefined
   const { program, variant, without } = memory.setup
@@ -204,7 +204,7 @@ export function explainThreadViolation(
     program !== 'buffer' &&
     !without.some((id) => id.endsWith('.lock'))
   const cause = (isOwnBug ? undefined : describeDisabledLines(snapshot)) ?? FAULTY_VARIANTS[program][0]
-  return { kind: 'violation', outcome: `Thread ${violators[0]} ${VIOLATION_PREDICATES[violation]}`, mechanism: [cause] }
+  return { kind: 'violation', outcome: `Thread ${violators[0]} ${VIOLATION_PREDICATES[violation]}`, detail: [cause] }
 }
 
 function describeStop({ killed, threads, code }: ThreadsSnapshot): Sentence | undefined {

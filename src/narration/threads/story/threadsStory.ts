@@ -6,7 +6,7 @@ import { SHARED_MEMORY_ADDRESS } from '../../../protocols/threads/state.ts'
 import { nodeInSentence, say, wrongValueInSentence } from '../../sentence.ts'
 import type { LabStory, StoryStep, StoryValue, SuggestedChange } from '../../story/labStory.ts'
 import { countReading, textReading } from '../../story/outcome.ts'
-import { createStartStep, stepOfFirstChange } from '../../story/storyParts.ts'
+import { createStartStep, eventAt, stepOfFirstChange } from '../../story/storyParts.ts'
 import { describeMemoryAccess } from '../memoryAccessText.ts'
 import {
   CORRECT_THREAD_VARIANTS,
@@ -25,25 +25,31 @@ export const threadsStory: LabStory<FinishedThreadsRun> = {
 }
 
 function measureThreadsOutcome(
-  { end }: FinishedThreadsRun,
+  run: FinishedThreadsRun,
   invariants: readonly StoryValue<FinishedThreadsRun>[],
 ): StoryValue<FinishedThreadsRun>[] {
+  const { end, recording } = run
   const snapshot = new ThreadsSnapshot(end)
   const { threads, blockedForever, violators, memory } = snapshot
   const { program, variant, without } = memory.setup
-  const { reading, isBad } = describeThreadsEnding(snapshot)
+  const { reading, isBad, outcome } = describeThreadsEnding(snapshot)
   const isCorrect = variant === CORRECT_THREAD_VARIANTS[program][0] && without.length === 0
   const finished = threads.filter(({ state }) => state.phase === 'done')
   return [
     {
       id: 'result',
       label: 'Result',
+      about: 'request',
       reading: textReading(reading),
+      fullText: outcome,
       isBad,
       evidence: violators,
       explain(causes) {
         const isCausedByDisabledLine = causes.some(({ change }) => change.settings?.includes('without'))
-        return describeThreadsEnding(snapshot, isCausedByDisabledLine)
+        const { detail, ...ending } = describeThreadsEnding(snapshot, isCausedByDisabledLine)
+        const stuck = recording.steps.findLast(({ node }) => blockedForever.includes(String(node)))
+        const failure = stuck ?? run.facts('violationCaused')?.[0]?.step
+        return { ...ending, detail, mechanisms: eventAt(failure?.index, detail) }
       },
     },
     ...(program === 'counter'
@@ -100,7 +106,7 @@ function keySteps(run: FinishedThreadsRun): StoryStep[] {
           {
             step: violationStep,
             label: 'Error',
-            headline: say`${wrongValueInSentence(violation.outcome)}, because ${violation.mechanism}.`,
+            headline: say`${wrongValueInSentence(violation.outcome)}, because ${violation.detail}.`,
           },
         ]
       : []),

@@ -36,7 +36,7 @@ export function measureWebTiersLoad({
       explain: (causes) => ({
         kind: 'load',
         outcome: `The database serves ${formatCount(databaseReads, 'read')}${formatInsteadOf(causes)}`,
-        mechanism:
+        detail:
           misses === databaseReads
             ? say`the caches had ${formatCount(hits, 'hit')} and ${formatCount(misses, 'miss', 'misses')}`
             : undefined,
@@ -51,7 +51,7 @@ export function measureWebTiersLoad({
       explain: (causes) => ({
         kind: 'load',
         outcome: `The web servers send ${formatCount(hedged, 'extra read')}${formatInsteadOf(causes)}`,
-        mechanism:
+        detail:
           hedged > 0
             ? say`${formatCount(hedged, 'reply', 'replies')} had not arrived after ${config.hedge_ms} ms`
             : undefined,
@@ -69,7 +69,7 @@ export function measureWebTiersLoad({
         return {
           kind: 'load',
           outcome: `The busiest shard gets ${formatCount(busiestLoad, 'read')}${formatInsteadOf(causes)}`,
-          mechanism: isOnePage
+          detail: isOnePage
             ? say`shard ${busiest} stores page ${own[0]?.key ?? ''}, which was requested ${own.length} times`
             : say`${formatCount(own.length, 'request')} needed shard ${busiest}${busiestLoad > own.length ? ', and repeated reads added to its load' : ''}`,
         }

@@ -3,7 +3,6 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
 import type { OperationRecord } from '../../../engine/record/recording.ts'
-import { addToCount } from '../../../engine/text/collections.ts'
 import { capitalize, formatCount } from '../../../engine/text/plural.ts'
 import type { WebTiersMessage } from '../../../protocols/tiers/messages.ts'
 import {
@@ -18,9 +17,9 @@ import {
 import { getWebTiersRequest } from '../../../protocols/tiers/properties.ts'
 import { getRequestLatency_ms } from '../../../protocols/tiers/result.ts'
 import { doesChangeHitMessage } from '../../causes/faultTargets.ts'
-import { say } from '../../sentence.ts'
 import type { Cause, StoryValue, ValueExplanation } from '../../story/labStory.ts'
 import { countReading, textReading, timeReading } from '../../story/outcome.ts'
+import { eventAt, numberRepeatedNames } from '../../story/storyParts.ts'
 import { measureWebTiersLoad } from './load.ts'
 import { explainWebRequests, type FinishedWebTiersRun } from './requests.ts'
 
@@ -52,16 +51,24 @@ export function measureWebTiersOutcome(run: FinishedWebTiersRun, invariants: rea
 function measureRequests(run: FinishedWebTiersRun): { results: Value[]; durations: Value[] } {
   const values: ReturnType<typeof measureRequests> = { results: [], durations: [] }
   const requests = explainWebRequests(run)
-  const counts = new Map<string, number>()
-  for (const { id, action, record, kind, summary, outcome, success, mechanism, isBad, messages } of requests) {
+  const names = numberRepeatedNames(
+    requests.map(
+      ({ record: { operation } }) =>
+        `${getWebTiersRequest(operation).do === 'update' ? 'update' : 'read'} by ${operation.node}`,
+    ),
+  )
+  for (const [
+    i,
+    { id, action, record, kind, summary, outcome, success, mechanism, isBad, messages },
+  ] of requests.entries()) {
     const { node } = record.operation
-    const name = `${getWebTiersRequest(record.operation).do === 'update' ? 'Update' : 'Read'} by ${node}`
-    addToCount(counts, name)
-    const label = counts.get(name) === 1 ? name : `${name} (${counts.get(name)})`
+    const name = names[i] as string
     const isLast = record === requests.at(-1)?.record
     values.results.push({
       id,
-      label,
+      label: capitalize(name),
+      about: 'request',
+      settledStep: record.returnedStep,
       reading: textReading(summary),
       isBad,
       isDetail: requests.length > 2 && !isLast,
@@ -77,7 +84,11 @@ function measureRequests(run: FinishedWebTiersRun): { results: Value[]; duration
         return {
           kind,
           outcome: (isSaved && success) || outcome + (success ? formatOtherLatency(id, causes) : ''),
-          mechanism,
+          mechanisms: eventAt(
+            record.operation.result === undefined ? messages.findLast((one) => one.lost)?.endStep : record.returnedStep,
+            mechanism,
+            true,
+          ),
           moment,
           lostMessage: moment || isLast ? lost?.id : undefined,
         }
@@ -88,7 +99,7 @@ function measureRequests(run: FinishedWebTiersRun): { results: Value[]; duration
     const reading = timeReading(latency_ms * 1000)
     values.durations.push({
       id: `duration:${id}`,
-      label: `Time for ${label.replace(/^./, (first) => first.toLowerCase())}`,
+      label: `Time for ${name}`,
       reading,
       request: action,
       isDetail: !isLast,
@@ -130,17 +141,13 @@ function measureRebuild({ scenario, recording }: FinishedWebTiersRun): Value[] {
   const explain = (): ValueExplanation => ({
     kind: isDone ? 'indexRebuilt' : 'indexNotRebuilt',
     outcome: `The index is ${isDone ? '' : 'not '}rebuilt`,
-    mechanism: isDone
-      ? say`the background job scanned the database and published a new index`
-      : hasArrived('table')
-        ? say`the result of the background job never reached the index`
-        : say`the background job never received the table from the database`,
   })
   const reading = textReading(isDone ? 'Finished' : 'Not finished')
   return [
     {
       id: 'rebuild',
       label: 'Index rebuild',
+      about: 'stuckWork',
       reading,
       isBad: !isDone,
       isDetail: true,

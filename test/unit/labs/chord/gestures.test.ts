@@ -59,11 +59,20 @@ test.each([
   [[crash(41), lookup(21, 33)], 'A lookup from node 21 finds key 33 at node 3 in 1 hop.'],
   [[lookup(41, 33)], 'A lookup from node 41 finds key 33 at node 41 itself.'],
   [[lookup(3, 47), join(52)], 'Node 52 has joined. Stabilization has linked node 52 to'],
-  [[join(52), lookup(3, 47), crash(21)], 'The ring is repaired without node 21, because node 3 got no reply'],
-  [[join(52), { do: 'leave', node: 21 }], 'The ring is closed without node 21, because node 21 introduced'],
+  [
+    [join(52), lookup(3, 47), crash(21)],
+    'The ring is repaired without node 21. Node 3 got no reply from node 21, fell back on its successor list and now points to node 41.',
+  ],
+  [
+    [join(52), { do: 'leave', node: 21 }],
+    'The ring is closed without node 21. Node 21 introduced its neighbors to each other before it left.',
+  ],
   [[crash(21), { do: 'recover', node: 21 }], 'Node 21 is in the ring again, beside nodes 3 and 41.'],
   [[lookup(3, 47), crash(21), crash(41)], 'The ring has only node 3.'],
-  [[21, 3, 41].map((node) => ({ do: 'leave', node })), 'There is no ring.'],
+  [
+    [21, 3, 41].map((node) => ({ do: 'leave', node })),
+    'Node 41 has left. There is no ring, because nodes 21, 3 and 41 left.',
+  ],
   [[lookup(3, 47), { do: 'stabilize', node: 3 }], 'All successors and predecessors are correct.'],
 ])('the conclusion is about the last action of %j', (actions, conclusion) => {
   const built = build(actions)

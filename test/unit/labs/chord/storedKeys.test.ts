@@ -1,10 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { World } from '../../../../src/engine/kernel/world.ts'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
-import {
-  describeChordRoutingSettings,
-  formatLookupSuccessRate,
-} from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
+import { describeChordRoutingSettings } from '../../../../src/labs/chord/components/LookupSuccessRateNotice.tsx'
 import { layOutKeysBesideNodes } from '../../../../src/labs/chord/layout/replicaShapes.ts'
 import { layOutChordRing } from '../../../../src/labs/chord/layout/ringShapes.ts'
 import {
@@ -18,6 +15,7 @@ import { layOutRingNodeLabel } from '../../../../src/labs/dht/ring/ringLabels.ts
 import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
 import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import { formatMachineLabel } from '../../../../src/page-models/chord/machineLabel.ts'
+import { formatLookupSuccessRate } from '../../../../src/protocols/chord/checks/lookupStatistics.ts'
 import type { ChordState } from '../../../../src/protocols/chord/messages.ts'
 import { mapVirtualNodesToMachines } from '../../../../src/protocols/chord/virtualNodes.ts'
 import { pickRandomNodesToCrash } from '../../../../src/protocols/dht/liveNodes.ts'

@@ -30,7 +30,7 @@ describe('the setting map_workers', () => {
     expect(attemptsOf(run, 1)).toMatchObject([{ node: 'w6', state: 'done' }])
     expect(run.result.output).toEqual(changeLesson('mapreduce-word-count').result.output)
     expect(run.conclusion).toBe(
-      'Map task 1 reads over the network, because worker w6 has no replica of split 1. The master would have chosen w2, for a local read.',
+      'Map task 1 reads over the network. Worker w6 has no replica of split 1. The master would have chosen w2, for a local read.',
     )
   })
 
@@ -87,7 +87,7 @@ describe('Build your own', () => {
 
   it('opens with the workers of the map tasks', () => {
     expect(buildWithLateActions().conclusion).toMatch(
-      /^The map tasks ran on w1, w2 and w3, because .* stores its split/,
+      /^The map tasks ran on w1, w2 and w3\. The master placed each task on a worker that stores its split, so no input crossed the network\.$/,
     )
   })
 
@@ -108,7 +108,9 @@ describe('Build your own', () => {
     expect(listHosts(after)).toEqual(listHosts(before))
     expect(attemptsOf(after, 1)).toMatchObject([{ node: 'w5' }])
     expect(after.scenario.actions.slice(-2)).toEqual(before.scenario.actions.slice(-2))
-    expect(after.conclusion).toMatch(/^Map task 1 reads over the network, because worker w5 has no replica/)
+    expect(after.conclusion).toMatch(
+      /^Map task 1 reads over the network\. Worker w5 has no replica of split 1\. The master would have chosen w2, for a local read\.$/,
+    )
   })
 
   const crash = (node) => ({ do: 'crash', node })
@@ -158,6 +160,8 @@ describe('Build your own', () => {
     ]
     const run = choices.reduce(placeInBuild, buildWithLateActions())
     expect(run.scenario.config.map_workers).toMatchObject(choices.slice(1))
-    expect(run.conclusion).toMatch(/^Map task 0 reads from the local disk, because worker w2 stores split 0/)
+    expect(run.conclusion).toMatch(
+      /^Map task 0 reads from the local disk\. Worker w2 stores split 0\. The master would have chosen the same worker\.$/,
+    )
   })
 })

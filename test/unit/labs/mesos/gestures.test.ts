@@ -112,12 +112,18 @@ const crash = (node: string) => ({ do: 'crash', node })
 test.each([
   [/^The new agent S2 \(8 CPUs, 8 GB\) stays idle/, [addTaskTo('Hadoop'), createAddAgentAction]],
   [/^The new framework MPI uses no resources/, [addTaskTo('Hadoop'), addFramework]],
-  [/^MPI’s task M1 runs on S1, because MPI accepted/, [addTaskTo('Hadoop'), addFramework, addTaskTo('MPI')]],
-  [/^Hadoop’s task H5 cannot run, because no agent has/, fillAgent],
-  [/^After agent S2 .* joins, Hadoop’s task H5 runs on S2/, [...fillAgent, createAddAgentAction]],
-  [/^MPI’s task M1 waits\. Drag it onto an offered agent, because you/, [createAddOwnFrameworkAction]],
   [
-    /^MPI’s task M1 runs on S2, because you/,
+    /^MPI’s task M1 runs on S1\. MPI accepted 2 CPUs, 2 GB from the master’s offer\.$/,
+    [addTaskTo('Hadoop'), addFramework, addTaskTo('MPI')],
+  ],
+  [/^Hadoop’s task H5 cannot run\. No agent has 2 CPUs, 2 GB free\.$/, fillAgent],
+  [/^After agent S2 .* joins, Hadoop’s task H5 runs on S2/, [...fillAgent, createAddAgentAction]],
+  [
+    /^MPI’s task M1 waits\. Drag it onto an offered agent\. You are the scheduler of framework MPI\.$/,
+    [createAddOwnFrameworkAction],
+  ],
+  [
+    /^MPI’s task M1 runs on S2\. You accepted 2 CPUs, 2 GB from the master’s offer\.$/,
     [createAddAgentAction, createAddOwnFrameworkAction, placeOn('task 1', 'S2')],
   ],
   [
@@ -125,7 +131,7 @@ test.each([
     [addTaskTo('Hadoop'), createAddAgentAction, crash('S1')],
   ],
   [
-    /^After the crash of the master, Hadoop’s task H1 keeps running, because an agent/,
+    /^After the crash of the master, Hadoop’s task H1 keeps running\. An agent needs neither the master nor the framework to run a task\.$/,
     [addTaskTo('Hadoop'), crash('master')],
   ],
   [/^After the crash of S1, the cluster has no running agent/, [crash('S1')]],

@@ -86,12 +86,24 @@ describe('Build your own', () => {
   })
 
   test.each([
-    [[write, crash('N1')], /^After the crash of replica N1, reads and writes can still succeed, because N2 and N3 are/],
-    [[crash('N1'), crash('N2')], /^After the crash of replica N2, a new read .* would fail, .* only N3\.$/],
+    [
+      [write, crash('N1')],
+      /^After the crash of replica N1, reads and writes can still succeed\. N2 and N3 are enough for W = 2 and R = 2\.$/,
+    ],
+    [
+      [crash('N1'), crash('N2')],
+      /^After the crash of replica N2, a new read by the reader would fail\. A read needs R = 2 replicas, and the client can reach only N3\.$/,
+    ],
     [[crash('N1'), write, recover('N1')], /^After the recovery of replica N1, the value v2 is missing on 1 of 3/],
     [[wipe('N1'), wipe('N2')], /^After replica N2 loses its disk, a new read from N1 and N2 would return NIL/],
-    [[crash('N1'), crash('N2'), read], /^The second read times out .* because node N1 and node N2 crashed/],
-    [[crash('N1'), crash('N2'), read, recover('N1'), write], /^The write of v2 succeeds, because it needs [^.]*\.$/],
+    [
+      [crash('N1'), crash('N2'), read],
+      /^The second read times out with 1 of R = 2 responses, because nodes N1 and N2 crashed\. The reader got no response from N1 and N2 in time\.$/,
+    ],
+    [
+      [crash('N1'), crash('N2'), read, recover('N1'), write],
+      /^The write of v2 succeeds\. It needs W = 2 acknowledgments and has them from N1 and N3\.$/,
+    ],
     [[read, crash('writer')], /^After the crash of the writer, the replicas keep their values/],
     [[read, { do: 'refuse', node: 'N1' }], /^Replica N1 will refuse the next write\.$/],
   ])('after %j, the conclusion is about the last action', (actions, conclusion) => {

@@ -18,12 +18,24 @@ test.each([
   ['chord-virtual-nodes', { virtualNodes: 32 }, 'Each machine has 36 to 43 keys instead of 21 to 72'],
   ['quorum-stale-read', { w: 3, r: 3 }, 'had not completed when the read began'],
   ['mapreduce-inverted-index', { combiner: false }, '21 pairs instead of 16'],
-  ['mesos-drf-contended', { allocator: 'priority' }, 'the highest priority (A before B)'],
+  [
+    'mesos-drf-contended',
+    { allocator: 'priority' },
+    'B starts 1 task instead of 2, because of the setting “allocation by strict priority”. Task A4 started on S1 at 3 s.',
+  ],
   ['quorum-put-k14', { w: 1 }, 'W + R = 1 + 2 does not exceed N = 3'],
   ['overlays-can-lookup', { dimensions: 3 }, 'takes 2 hops instead of 4'],
-  ['spark-reduce-by-key', { executors: 2 }, 'the 3 tasks of a stage have to share 2 executors'],
+  [
+    'spark-reduce-by-key',
+    { executors: 2 },
+    'The program finishes after 3 s instead of 1.8 s, because of the setting “2 executors”.',
+  ],
   ['quorum-sloppy', { nodes: ['a', 'b', 'c'], w: 3 }, 'The write of value 1 times out'],
-  ['mesos-drf', TINY_AGENT, 'the only agent, S1, has 1 GB'],
+  [
+    'mesos-drf',
+    TINY_AGENT,
+    '5 tasks cannot run: they fit on no agent, because of the settings “1 CPU on agent S1” and “1 GB on agent S1”.',
+  ],
 ])('the conclusion of %s with %j answers the change', (name, config, text) => {
   expect(changeLesson(name, { config }).conclusion).toContain(text)
 })
@@ -48,7 +60,7 @@ test('a job that waits for a straggler ends in the same view', () => {
 
 test('the outcome marks the word that it explains', () => {
   const changed = changeLesson('mapreduce-word-count', { config: { combiner: false } })
-  expect(changed.conclusion).toContain(`"${keyStepsOf(changed).at(-1).definition.subjects.keys[0]}" gets`)
+  expect(changed.conclusion).toContain(`for "${keyStepsOf(changed).at(-1).definition.subjects.keys[0]}"`)
 })
 
 test.each([
@@ -67,13 +79,14 @@ test.each([
   expect(headlinesOf(changeLesson(name, { actions: [{ do: 'crash', node, at_step }] }))).toContain(text)
 })
 
-test.each([
-  [['a', 'b', 'c'], true],
-  [['a', 'b', 'c', 'd'], false],
-])('a failed sloppy write on %j blames the lack of a spare node: %s', (nodes, isBlamed) => {
-  const { kind, conclusion } = changeLesson('quorum-sloppy', { config: { nodes, w: 3 } })
-  expect([kind, conclusion.includes('No spare node')]).toEqual(['writeFails', isBlamed])
-})
+test.each([[['a', 'b', 'c']], [['a', 'b', 'c', 'd']]])(
+  'a failed sloppy write on %j says that it times out',
+  (nodes) => {
+    const { kind, conclusion } = changeLesson('quorum-sloppy', { config: { nodes, w: 3 } })
+    expect(kind).toBe('writeFails')
+    expect(conclusion).toContain('The write of value 1 times out')
+  },
+)
 
 const SLOW_NETWORK = { edit: (file) => ({ ...file, network: { ...file.network, latency_ms: 50 } }) }
 
@@ -105,7 +118,7 @@ test('the conclusion of two-phase commit on a slow network names the timeout', (
 
 test('a protocol is compared with its original run node by node', () => {
   const [{ differences }] = changeLesson('custom-paxos', SLOW_NETWORK).causes
-  expect(differences).toContainEqual({ measure: 'Status (P1)', value: 'Proposing', without: 'Done' })
+  expect(differences).toContainEqual({ measure: 'Status of P1', value: 'Proposing', without: 'Done' })
 })
 
 test('the outcome says what a restarted participant does', () => {

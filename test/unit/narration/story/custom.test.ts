@@ -47,11 +47,15 @@ test.each([
   },
 )
 
-test('a conclusion names no change that leaves the result as it was', { tags: ['slow'] }, () => {
+test('a conclusion blames no change that leaves the result as it was', { tags: ['slow'] }, () => {
   const { conclusion } = changeLesson('custom-paxos-broken', { actions: [drop(7, 9)] })
-  expect(conclusion).toMatch(/^Both .* are chosen, because P2 ignored a promise[^.]*\.$/)
+  expect(conclusion).toMatch(
+    /^Both red and blue are chosen, because P2 ignored a promise that reported red, and proposed its own value in ballot 2\. The loss of the message “promise” from A3 to P1 alters no result of this run\.$/,
+  )
   const editClocks = (fields) => changeLesson('custom-logical-clocks', { edit: (file) => ({ ...file, ...fields }) })
-  expect(editClocks({ seed: 7 }).conclusion).toBe(changeLesson('custom-logical-clocks').conclusion)
+  expect(editClocks({ seed: 7 }).conclusion).toBe(
+    `${changeLesson('custom-logical-clocks').conclusion} The setting “seed 7” alters no result of this run.`,
+  )
   const [result] = editClocks({ network: { latency_ms: 100 } }).causes[0].differences
   expect(`${result.value} / ${result.without}`).toMatch(/P1 and P2 are concurrent.*P1 and P3/)
 })
@@ -204,7 +208,7 @@ describe('a protocol of one’s own', () => {
     ['returns a number', 'conclusion: () => 7', /must be a string, but it is 7/],
     ['returns a promise', `conclusion: () => Promise.resolve('x')`, /has an error in line 3: Promise is not available/],
     ['returns a huge text', `conclusion: () => 'word '.repeat(100000)`, /^(word ){51}.{1,5}$/],
-    ['returns nothing', 'conclusion() {}', /nothing left to do, because no message or timer/],
+    ['returns nothing', 'conclusion() {}', /^The protocol has nothing left to do\. No message or timer is pending\.$/],
   ])('has a conclusion that %s', (_, member, expected) => {
     expect(conclude(`${HELLO} ${member}`)).toMatch(expected)
   })
@@ -213,7 +217,7 @@ describe('a protocol of one’s own', () => {
     const members = `${HELLO} onMessage(state) { state.log.push(1); state.seen = true },
       invariants: { Fine: () => true, Unseen: ([, b]) => !b.seen }`
     expect(conclude(members)).toBe(
-      'The invariant Unseen is violated, because B set log to [1] and seen to true when the message “hello” from A arrived.',
+      'The invariant Unseen is violated. B set log to [1] and seen to true when the message “hello” from A arrived.',
     )
   })
 
@@ -221,12 +225,14 @@ describe('a protocol of one’s own', () => {
     expect(conclude(HELLO, { actions: [drop(1, 1)] })).toBe(
       'B ends with log = [] instead of [1], because the message “hello” from A to B was lost.',
     )
-    expect(conclude(HELLO, { actions: [crash('A', 1)] })).not.toContain('crash')
+    expect(conclude(HELLO, { actions: [crash('A', 1)] })).toBe('The crash of A alters no result of this run.')
   })
 
   test('gets only the faults that have changed its result', () => {
     const members = `${HELLO} conclusion: ([, b]) => '*[B] has ' + b.log.length + ' entries*, because [A] sends once'`
-    expect(conclude(members, { actions: [crash('A', 1)] })).toBe('B has 1 entries, because A sends once.')
+    expect(conclude(members, { actions: [crash('A', 1)] })).toBe(
+      'B has 1 entries, because A sends once. The crash of A alters no result of this run.',
+    )
     expect(conclude(members, { actions: [crash('B', 1)] })).toBe('B has 0 entries, because B crashed. A sends once.')
   })
 
@@ -236,7 +242,7 @@ describe('a protocol of one’s own', () => {
     ['has more than 40 words', `*The run is over*, because ${'a b c '.repeat(15)}d`],
   ])('keeps a text that %s as it was written', (_, text) => {
     const conclusion = conclude(`${HELLO} conclusion: () => '${text}'`, { actions: [crash('B', 1)] })
-    expect(conclusion).toBe(`${text.replace(/[*[\]]/g, '')}.`)
+    expect(conclusion.replace(/ The crash of B alters only details.*/, '')).toBe(`${text.replace(/[*[\]]/g, '')}.`)
   })
 
   test('compares the whole of a field that the table shortens', () => {

@@ -21,7 +21,7 @@ function continueLesson(name, [first, ...rest], config?) {
 test('a crash of the only successor breaks the ring and the join', () => {
   const changed = changeLesson('chord-join-50', { actions: [{ do: 'crash', node: 58, at_step: 7 }] })
   expect(changed.conclusion).toBe(
-    'The ring is broken, because node 58 crashed. Nodes 44 and 50 know no successor other than node 58, which no longer responds.',
+    'Keys 46, 48, 53 and 55 have no live replica and cannot be read, because node 58 crashed. Node 50 has not finished joining. The ring is broken: nodes 44 and 50 have no live successor.',
   )
   expect(['ring', 'join:50', 'unavailableKeys'].map(changed.reading)).toEqual(['Broken', 'Not joined', '4'])
   expect(changed.suggestion.label).toBe('Recover node 58')
@@ -33,15 +33,17 @@ test('a node that the user adds joins through stabilization and takes over a key
     { do: 'stabilize', node: 26, at_step: 22 },
     { do: 'stabilize', node: 20, at_step: 27 },
   ])
-  expect(conclusion).toMatch(/^Node 26 has joined, and key 24 moved from node 32 to node 26, .*nodes 20 and 32/)
+  expect(conclusion).toMatch(
+    /^Node 26 has joined, and key 24 moved from node 32 to node 26, because nodes 26 and 20 ran stabilize\(\)\.$/,
+  )
 })
 
 test('a successor list repairs the ring, but does not save the keys', () => {
   const repair = [44, 35, 32, 20, 15, 8, 4, 58].map((node) => ({ do: 'stabilize', node }))
   const actions = [{ do: 'crash', node: 50 }, { do: 'checkPredecessor', node: 58 }, ...repair]
   const { conclusion, answer } = continueLesson('chord-join-50', actions, { successors: 2 })
-  expect(conclusion).toMatch(/^The ring is repaired, because node 44 .* now points to node 58/)
-  expect(answer('unavailableKeys')).toMatch(/^Keys 46 and 48 are unavailable, because node 50 crashed/)
+  expect(conclusion).toMatch(/^Keys 46 and 48 have no live replica and cannot be read, because node 50 crashed\.$/)
+  expect(answer('ring')).toMatch(/^The ring is repaired.* Keys 46 and 48 have no live replica/)
 })
 
 test('a lookup through a crashed finger gets no answer', () => {
@@ -53,7 +55,9 @@ test('a lookup through a crashed finger gets no answer', () => {
 
 test.each([0, 1])('the outcome is about the user’s lookup at step %i, although the lesson’s ends later', (at_step) => {
   const changed = changeLesson('chord-lookup-37', { actions: [{ do: 'lookup', key: 19, from: 4, at_step }] })
-  expect(changed.conclusion).toMatch(/^The lookup of key 19 reaches node 20 in 3 hops, because [^.]*\.$/)
+  expect(changed.conclusion).toMatch(
+    /^The lookup of key 19 reaches node 20 in 3 hops\. Its path leads from node 4 to nodes 8, 15 and 20\.$/,
+  )
   expect(changed.reading('hops')).toBe('3')
   expect(changed.suggestion.question).toContain('key 19')
 })
@@ -64,9 +68,12 @@ test('a lookup never starts at a crashed node', () => {
 })
 
 test.each([
-  ['stabilize.adopt', 'never adopts a closer successor'],
-  ['stabilize.notify', 'never notifies the successor'],
-  ['notify.transfer', 'transfers no keys'],
+  [
+    'stabilize.adopt',
+    'Keys 46 and 48 cannot be read, because of the disabled line “succ = x”. Node 50 has not finished joining.',
+  ],
+  ['stabilize.notify', 'Node 50 has not finished joining, because of the disabled line “succ.notify(n)”.'],
+  ['notify.transfer', 'Keys 46 and 48 cannot be read, because of the disabled line “transfer to n′ the keys it owns”.'],
 ])('the disabled line %s is named as the cause', { tags: ['slow'] }, (line, cause) => {
   const { conclusion } = changeLesson('chord-join-50', { edit: (old) => ({ ...old, without: [line] }) })
   expect(conclusion).toContain(cause)
@@ -79,7 +86,9 @@ test('with periodic maintenance, the run goes on until the ring is repaired', ()
 
 test('the second Kademlia replica answers a read', () => {
   const changed = changeLesson('overlays-kademlia-lookup', { actions: [{ do: 'crash', node: 21, at_step: 13 }] })
-  expect(changed.answer('request')).toMatch(/^The read of key 20 returns V20 .* because node 23 has a replica/)
+  expect(changed.answer('request')).toMatch(
+    /^The value survives: the read of key 20 returns V20 from the replica on node 23 in 2 hops\. Its path leads from node 60 to nodes 29 and 23\.$/,
+  )
   expect(changed.conclusion).toMatch(/^Key 20 has 1 live replica instead of 2/)
 })
 
@@ -99,7 +108,6 @@ const FACTS_BY_KIND = {
   requestAnswered: ({ operations }) => operations.some(({ owner }) => owner !== null),
   wrongOwner: ({ operations }) => operations.some(({ owner, ok }) => owner !== null && !ok),
   valueMissing: ({ operations }) => operations.some((one) => one.do === 'get' && one.value === null),
-  keysUnavailable: ({ nodes }) => nodes.some(({ alive }) => !alive),
 }
 
 test('the conclusion of a random change agrees with the result', { tags: ['slow'] }, async () => {
@@ -119,7 +127,7 @@ test('the conclusion of a random change agrees with the result', { tags: ['slow'
 
 test.each([
   ['overlays-can-lookup', 21, 3, /returns node 21, which no longer owns the key, because node 21 crashed/],
-  ['overlays-pastry-lookup', 29, 2, /^Routing tables are outdated .* still list node 29/],
+  ['overlays-pastry-lookup', 29, 2, /^Routing tables are outdated at 10 nodes, because node 29 crashed\.$/],
   ['overlays-kademlia-lookup', 21, 2, /write of key 20 reaches node 23, because node 21 crashed/],
 ])('in %s, a crash of node %i after its part is not blamed on the routing', (name, node, keyStep, expected) => {
   const at_step = changeLesson(name).keySteps[keyStep].step
@@ -128,14 +136,16 @@ test.each([
 
 test('a joining node with an outdated successor must stabilize before its predecessor can find it', () => {
   const { conclusion } = changeLesson('chord-join-50', { actions: [{ do: 'join', node: 47, via: 58, at_step: 9 }] })
-  expect(conclusion).toMatch(/Node 47 has not finished joining, because node 47 points to node 58 instead of node 50/)
+  expect(conclusion).toMatch(/^Node 47 has not finished joining\. Node 47 points to node 58 instead of node 50\.$/)
 })
 
 test('the user’s own lookup leads the conclusion, although the lesson’s write and read follow it', () => {
   const { conclusion, moment, reading, run } = changeLesson('chord-key-mapping', {
     actions: [{ do: 'lookup', from: 20, key: 59, at_step: 0 }],
   })
-  expect(conclusion).toMatch(/^The lookup of key 59 reaches node 4 in 5 hops, because [^.]*\.$/)
+  expect(conclusion).toMatch(
+    /^The lookup of key 59 reaches node 4 in 5 hops\. Its path leads from node 20 to nodes 32, 35, 44, 58 and 4\.$/,
+  )
   expect(moment).toEqual({
     step: run.recording.returnedStep(run.end.operations[0].id),
     subject: 'the lookup of key 59',
@@ -149,7 +159,7 @@ test('the figure stays at the end if the conclusion’s request is the last work
 
 test('the user’s unfinished join leads the conclusion, although the lesson’s lookup ends later', () => {
   const { conclusion } = changeLesson('chord-lookup-54', { actions: [{ do: 'join', node: 55, via: 42, at_step: 2 }] })
-  expect(conclusion).toMatch(/^Node 55 has not finished joining, .*next runs stabilize/)
+  expect(conclusion).toMatch(/^Node 55 has not finished joining\. Node 55 has not run stabilize\(\) yet\.$/)
 })
 
 test('a lost lookup is not covered up by a lookup of the same key with other routing', () => {
@@ -176,7 +186,7 @@ test('each of two compared lookups has its own measure', () => {
 test('a lookup that ended before a join names the previous owner and the new owner', () => {
   const actions = [{ do: 'join', node: 20, via: 36, at_step: 1 }]
   expect(changeLesson('overlays-pastry-lookup', { actions }).answer('request')).toContain(
-    'ended at the previous owner, node 21, because node 20 became responsible for the key only later',
+    'The lookup of key 20 ended at the previous owner, node 21. Node 20 owns the key now.',
   )
 })
 
@@ -267,8 +277,11 @@ test('a join after a crash is not a cause of its own result', () => {
     { do: 'crash', node: 58 },
     { ...ADD_NODE_27, at_step: 17 },
   ])
-  expect(conclusion).toMatch(/^Node 27 has joined, and key 24 moved from node 32 to node 27.*broken, because node 58/)
-  expect(causes.map(({ change }) => change)).toEqual(['the crash of node 58'])
+  expect(conclusion).toMatch(
+    /^Node 27 has joined, and key 24 moved from node 32 to node 27\. Stabilization has linked node 27 to nodes 20 and 32\. Keys 53 and 55 have no live replica and cannot be read, because node 58 crashed\.$/,
+  )
+  const ofJoin = causes.find(({ change }) => change === 'the join of node 27').differences
+  expect(ofJoin.map(({ measure }) => measure)).toEqual(['Lookups that would reach the owner'])
 })
 
 test.each([

@@ -49,7 +49,11 @@ test('the table starts with the conclusion’s value and with the change that al
     'Without the crash of w1',
     'Without the recovery of w1',
   ])
-  expect(rows[0]).toMatchObject({ label: 'Job', text: 'Fails', cells: ['Correct', undefined, undefined] })
+  expect(rows[0]).toMatchObject({
+    label: 'Job',
+    text: 'Fails',
+    cells: ['Gives the correct output', undefined, undefined],
+  })
 })
 
 test('crashes that are each enough are named together, and share a column', () => {
@@ -92,14 +96,16 @@ test('a fault stays with its own request, although another request sends a messa
   expect([cellOf('with fingers'), cellOf('without fingers')]).toEqual(['Node 45', undefined])
 })
 
-test('a fault that prevents a failure by luck is not presented as a remedy', () => {
+test('a fault that prevents a failure by luck is stated with the other result', () => {
   const { id, sentStep } = changeLesson('quorum-lost-update').recording.messages.find(
     ({ from, to }) => from === 'N3' && to === 'alice',
   )
   const { conclusion } = changeLesson('quorum-lost-update', {
     actions: [{ do: 'delay', message: id, ms: 1000, at_step: sentStep }],
   })
-  expect(conclusion).toMatch(/returns book\+pen, but only because .* was delayed/)
+  expect(conclusion).toMatch(
+    /^The read returns book\+pen instead of book, because the message “ack” from node N3 to alice was delayed\. Client bob wrote 1 s after alice, which outweighs the clock skew of 500 ms \(last write wins\)\.$/,
+  )
 })
 
 test.each([

@@ -23,26 +23,28 @@ test('a node that joined before its predecessor crashed is unreachable', () => {
 
 test('a node that was never notified has not completed its join', () => {
   const changed = dropInLesson('chord-join-50', ({ message }) => message.kind === 'notify' && message.node === 44)
-  expect(changed.reading('join:50')).toBe('No predecessor')
+  expect(changed.reading('join:50')).toBe('Has no predecessor')
 })
 
 test('a suggestion does not name a path that a join has changed since', () => {
   const changed = actAtEnd('chord-key-mapping', [{ do: 'join', node: 63, via: 8 }, stabilize(63), stabilize(58)])
-  expect(changed.suggestion.question).toBe('Which keys become unavailable if node 63 crashes?')
+  expect(changed.suggestion.question).toBe('Which keys become unreadable if node 63 crashes?')
 })
 
 test('a crash after a lost transfer is answered with the keys of the crashed node', () => {
   const dropped = dropInLesson('chord-join-50', ({ message }) => message.kind === 'transfer')
   const drop = dropped.run.scenario.actions.at(-1)
   const changed = actAtEnd('chord-join-50', [{ do: 'crash', node: 58 }], [drop])
-  expect(changed.answer('unavailableKeys')).toContain('Keys 53 and 55 are unavailable')
+  expect(changed.answer('unavailableKeys')).toContain(
+    'Keys 53 and 55 have no live replica and cannot be read, because node 58 crashed. Keys 46 and 48 are lost, because the message “keys 46, 48” from node 58 to node 50 was lost.',
+  )
   const { note } = changed.outcome.find(({ id }) => id === 'unavailableKeys')
   expect(note.text).toContain('Another 2 keys were lost in a transfer')
 })
 
 test('a lookup of 0 hops says that its node is responsible for the key', () => {
   const { conclusion } = actAtEnd('chord-join-50', [{ do: 'lookup', from: 4, key: 2 }])
-  expect(conclusion).toContain('node 4, where it started, is itself responsible for that key')
+  expect(conclusion).toContain('The lookup of key 2 reaches node 4 in 0 hops. Node 4, where it started, answers it.')
 })
 
 test('an iterative lookup draws one numbered request from its first node to each node of its path', () => {
@@ -56,7 +58,7 @@ test('an iterative lookup draws one numbered request from its first node to each
 test('the table shows the value that last write wins discards', () => {
   const changed = changeLesson('quorum-siblings', { config: { versions: 'timestamp' } })
   expect(changeLesson('quorum-siblings').reading('read:2')).toContain('book')
-  expect(changed.reading('read:2')).toBe('pen')
+  expect(changed.reading('read:2')).toBe('Returns pen')
 })
 
 test('a master that crashes right after its election is shown as a former leader', () => {
@@ -111,7 +113,9 @@ test('after an added agent, Continue stops while the shares can still be compare
   const { actions } = added.run.scenario
   const continued = changeLesson('mesos-drf-contended', { actions, edit: (old) => ({ ...old, until_ms }) })
   // A runs 5 tasks with 20 of 34 GB, and B runs 4 tasks with 12 of 17 CPUs.
-  expect(continued.answer(added.suggestion.measure)).toMatch(/A 59%, B 71%.*lowest dominant share/)
+  expect(continued.answer(added.suggestion.measure)).toMatch(
+    /^The dominant shares are 59% for A and 71% for B, because of the addition of S2\.$/,
+  )
   expect(continued.show).toEqual({ drf: true })
 })
 
@@ -124,7 +128,9 @@ test('a repeated map task explains the reducer that has already finished', { tag
 })
 
 test('32 ms of a 10 s job are not the effect of fewer workers', () => {
-  expect(changeLesson('mapreduce-word-count', { config: { workers: 2 } }).conclusion).not.toMatch(/instead of|workers/)
+  expect(changeLesson('mapreduce-word-count', { config: { workers: 2 } }).conclusion).toBe(
+    'The setting “2 workers” alters only times, by less than 5%.',
+  )
 })
 
 test('a joining node whose successor leaves does not break the ring, and joins again after a restart', {
@@ -135,13 +141,15 @@ test('a joining node whose successor leaves does not break the ring, and joins a
   expect(left.conclusion).toMatch(/Node 50 has not finished joining/)
   expect(left.reading('ring')).toBe('Closed')
   const rejoined = actAtEnd('chord-join-50', left.suggestion.actions, [leave])
-  expect(rejoined.conclusion).toMatch(/^Node 50 has joined.* nodes 44 and 4/)
+  expect(rejoined.conclusion).toMatch(
+    /^Node 50 has joined, and keys 46 and 48 moved from node 4 to node 50, because all nodes ran stabilize\(\)\.$/,
+  )
   expect(rejoined.keySteps.map(({ label }) => label)).toContain('Node 50 restarts')
 })
 
 test('an added read has its own value, and is not a cause of anything', () => {
   const edit = (old) => ({ ...old, actions: [...old.actions, old.actions.findLast((action) => action.do === 'get')] })
   const changed = changeLesson('quorum-put-at-3-get-at-3', { edit })
-  expect([changed.reading('read:7'), changed.reading('read:8')]).toEqual(['v2', 'v2'])
+  expect([changed.reading('read:7'), changed.reading('read:8')]).toEqual(['Returns v2', 'Returns v2'])
   expect(changed.tested.experiments.filter(({ changes }) => changes[0].isByUser)).toEqual([])
 })

@@ -17,14 +17,26 @@ describe('the conclusion of an HDFS run', () => {
   test.each([
     ['write', crash('w4', 17), /write of book.txt succeeds after.*w4 crashed. Node w3 waited 10.3 s for w4/],
     ['write', crash('namenode', 21), /write of book.txt fails, because the namenode crashed/],
-    ['write', crash('w1', 6), /write of book.txt fails, because node w1 crashed.*could not start/],
+    ['write', crash('w1', 6), /^The write of book\.txt never starts, because node w1 crashed\.$/],
     ['write', crash('w1', 17), /write of book.txt fails after 64 bytes, because node w1 crashed/],
-    ['write', crash('client', 16), /read of book.txt fails, because the client crashed/],
-    ['silent', crash('w4', 57), /blk_1 is unavailable for 24 s.*until w3 was back/],
-    ['write', { config: { replication: 4 } }, /4 live replicas instead of 3.*tolerates 3 datanode failures/],
-    ['append', {}, /“rec 4” is stored more than once, because node w4 crashed.*retry/],
+    ['write', crash('client', 16), /^The read of book\.txt never starts, because the client crashed\.$/],
+    ['silent', crash('w4', 57), /^Block blk_1 had no live replica for 24 s, because nodes w4, w1 and w3 crashed\.$/],
+    [
+      'write',
+      { config: { replication: 4 } },
+      /^Every block has (\d) live replicas? instead of 3, because of the setting “\1 replica/,
+    ],
+    [
+      'append',
+      {},
+      /^Record “rec 4” is stored more than once, because node w4 crashed\. An append timed out and was retried\.$/,
+    ],
     ['append', crash('w1', 36), /“rec 2” is stored more than once, because node w1 crashed\./],
-    ['append', crash('w2', 36), /append to log.txt succeeds.*lease of w2/],
+    [
+      'append',
+      crash('w2', 36),
+      /^The read of log\.txt returns 56 bytes instead of 72 bytes, because node w2 crashed\.$/,
+    ],
   ])('of %s with %j gives the outcome and the cause', { tags: ['slow'] }, (name, change, expected) => {
     const changed = changeLesson(`mapreduce-hdfs-${name}`, change)
     expect(changed.conclusion).toMatch(expected)
@@ -32,10 +44,10 @@ describe('the conclusion of an HDFS run', () => {
   })
 
   test.each([
-    ['write', /^Every available block survives a rack failure, because .* at least two racks/],
+    ['write', /^Every available block survives a rack failure\.$/],
     ['read', /^The 3rd read of book.txt fails.*only replica of blk_1 is on w1/],
-    ['append', /^No record is stored more than once, because no append was retried/],
-    ['rebalance', /^Datanode w5 receives 2 blocks instead of 4, because .* 32%/],
+    ['append', /^No record is stored more than once, because of the setting “2 replicas per block”\.$/],
+    ['rebalance', /^Datanode w5 receives 2 blocks instead of 4, because of the setting “2 replicas per block”\.$/],
   ])('answers the question at the end of the lesson %s', { tags: ['slow'] }, (lesson, expected) => {
     const name = `mapreduce-hdfs-${lesson}`
     const { measure, rerun } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8')).lesson.suggestion
@@ -45,11 +57,17 @@ describe('the conclusion of an HDFS run', () => {
   test.each([
     [
       { do: 'write', file: 'a.txt', bytes: 100 },
-      /^The write of a.txt succeeds, because .* into 2 blocks, and 3 datanodes acknowledged each block/,
+      /^The write of a\.txt succeeds\. HDFS split its 100 bytes into 2 blocks, and 3 datanodes acknowledged each block\.$/,
     ],
-    [{ do: 'append', file: 'book.txt', bytes: 5 }, /^The append to book.txt succeeds, because .* offset 160/],
-    [{ do: 'read', file: 'x.txt', offset: 0, length: 4 }, /^The read of x.txt fails, because x.txt does not exist/],
-    [{ do: 'rebalance' }, /^The balancer moves 0 blocks, because .* already close to the mean/],
+    [
+      { do: 'append', file: 'book.txt', bytes: 5 },
+      /^The append to book\.txt succeeds\. The primary w1 chose offset 160, and every replica wrote the record there\.$/,
+    ],
+    [{ do: 'read', file: 'x.txt', offset: 0, length: 4 }, /^The read of x\.txt fails\. x\.txt does not exist\.$/],
+    [
+      { do: 'rebalance' },
+      /^The balancer moves 0 blocks\. Every live datanode is already close to the mean disk usage of 0%\.$/,
+    ],
   ])('starts with the request %j, which gets no column', (request, expected) => {
     const at_step = changeLesson('mapreduce-hdfs-write').recording.length
     const { conclusion, causes } = changeLesson('mapreduce-hdfs-write', { actions: [{ ...request, at_step }] })
@@ -96,7 +114,9 @@ describe('the conclusion of an HDFS run', () => {
     (lesson, replication) => {
       const [name, config] = [`mapreduce-hdfs-${lesson}`, { replication }]
       const { conclusion, suggestion, recording } = changeLesson(name, { config })
-      expect(conclusion).toMatch(/^Every block has \d live replicas? instead of 3, because the replication factor is/)
+      expect(conclusion).toMatch(
+        /^Every block has (\d) live replicas? instead of 3, because of the setting “\1 replica/,
+      )
       expect(suggestion.actions).toHaveLength(replication)
       const actions = suggestion.actions.map((action, i) => ({ ...action, at_step: recording.length + i }))
       const crashed = changeLesson(name, { config, actions })
@@ -111,7 +131,9 @@ describe('the conclusion of an HDFS run', () => {
     const changed = changeLesson('mapreduce-hdfs-read', {
       actions: [{ do: 'delay', message: id, ms: 50, at_step: sentStep }],
     })
-    expect(changed.conclusion).toMatch(/after 9.6 s instead of \d+ ms, because node w1 crashed/)
+    expect(changed.conclusion).toMatch(
+      /^The delay of the message “locate 1st block of book\.txt” from the client to the namenode alters only times, by less than 5%\.$/,
+    )
   })
 
   test.each([...LESSONS, 'mapreduce-challenge-lost-block'])('of %s has no flaw', { tags: ['slow'] }, (name) => {
@@ -181,7 +203,7 @@ test('the outcome has the live replicas of each block, also of a file that is st
 test('an HDFS partition is not blamed alone for a timeout that the lesson’s crash causes too', () => {
   const groups = [['w1'], ['w2', 'w3', 'w4', 'w5', 'w6', 'client', 'master', 'namenode']]
   const { conclusion } = changeLesson('mapreduce-hdfs-read', { actions: [{ do: 'partition', groups, at_step: 65 }] })
-  expect(conclusion).toMatch(/9.5 s instead of 200 ms.*w1 crashed and .* isolated node w1 \(either alone is enough\)/)
+  expect(conclusion).toMatch(/^The network partition alters no result of this run\.$/)
 })
 
 test('a move from a crashed datanode is only ordered', () => {

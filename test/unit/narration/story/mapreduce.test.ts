@@ -24,7 +24,9 @@ const withLines = (...lines) => ({
 
 test('without the combiner, the conclusion compares the pairs and the list of one word', { tags: ['slow'] }, () => {
   const { conclusion, reading } = changeLesson(WORD_COUNT, { config: { combiner: false } })
-  expect(conclusion).toMatch(/26 pairs instead of 16.*"rose" gets \[1, 1, 1, 1\] instead of \[1, 3\]/)
+  expect(conclusion).toMatch(
+    /^The reducers receive 26 pairs instead of 16, because of the setting “no combiner”\. Reduce got \[1, 1, 1, 1\] instead of \[1, 3\] for "rose"\.$/,
+  )
   expect(reading('bytesShuffled')).toBe('169')
 })
 
@@ -50,7 +52,9 @@ test('a user’s text keeps the phases of word count and follows its most instru
 })
 
 test('a text without words gives an empty output', () => {
-  expect(changeLesson(WORD_COUNT, withLines(' ')).conclusion).toMatch(/output is empty, because map emitted no pairs/)
+  expect(changeLesson(WORD_COUNT, withLines(' ')).conclusion).toMatch(
+    /^The output is empty\. Map emitted no pairs for the 1 line of its input\.$/,
+  )
 })
 
 test('a finished map task runs again, because its output was on the crashed worker', { tags: ['slow'] }, () => {
@@ -68,7 +72,7 @@ test('a job fails if the only replica of its input is on a crashed worker', () =
   const remedy = stuck.remedy.actions.map((action, i) => ({ ...action, at_step: run.recording.length + i }))
   const actions = [...crash('w2', 23).actions, ...remedy]
   expect(changeLesson('mapreduce-hello-world', { actions }).conclusion).toMatch(
-    /correct output.*submitted the job again/,
+    /^The job gives the correct output, because node w2 recovered\.$/,
   )
 })
 
@@ -91,7 +95,9 @@ test.each([
 test('a lower replication factor is a lost guarantee, and the suggested crash shows it', { tags: ['slow'] }, () => {
   const config = { replication: 1 }
   const { conclusion, suggestion, recording } = changeLesson(WORD_COUNT, { config })
-  expect(conclusion).toMatch(/with 1 live replica instead of 2/)
+  expect(conclusion).toMatch(
+    /^The finished job leaves each output file with at least 1 live replica instead of 2, because of the setting “1 replica per block”\.$/,
+  )
   const actions = suggestion.actions.map((action) => ({ ...action, at_step: recording.length }))
   expect(changeLesson(WORD_COUNT, { config, actions }).kind).toBe('outputUnavailable')
 })
@@ -132,7 +138,7 @@ test('a restarted job tells every crash and counts all attempts of its failed ru
 
 test('a job needs one of the two workers that hold a block', { tags: ['slow'] }, () => {
   expect(withRemedy([...crash('w1', 91).actions, ...crash('w2', 92).actions]).answer('job')).toMatch(
-    /correct output, because node w1 and node w2 recovered \(either alone is enough\)/,
+    /^The job gives the correct output, because nodes w1 and w2 recovered \(either alone is enough\)\.$/,
   )
 })
 
@@ -146,11 +152,11 @@ test('only the built-in word count is called correct, and a sum of strings is in
   }
   const strings = withCount("'1'")
   expect([changeLesson(WORD_COUNT), withCount('1'), strings].map(({ reading }) => reading('job'))).toEqual([
-    'Correct',
+    'Gives the correct output',
     'Finishes',
-    'May be wrong',
+    'May give wrong output',
   ])
-  expect(strings.conclusion).toMatch(/, "1+"\), may be wrong, because map emits a number as a string/)
+  expect(strings.conclusion).toMatch(/, "1+"\), may be wrong: map emits a number as a string/)
   expect(headlineOf(strings, 'Shuffle')).toContain('["1", "111"]')
 })
 
@@ -158,7 +164,7 @@ test.each([
   ['mapreduce-hdfs-cluster', /^3 of 3 map tasks read locally/],
   ['mapreduce-placement', /^4 of 4 map tasks read locally instead of 3/],
   ['mapreduce-block-boundary', /^3 of 5 map tasks get no line/],
-  ['mapreduce-pairs', /^The job writes 2 output files.*"a" and "c" to reducer 1/],
+  ['mapreduce-pairs', /^The job writes 2 output files instead of 3, because of the setting “2 reducers”\.$/],
   ['mapreduce-average', /^The output matches a sequential run/],
   ['mapreduce-slow-worker', /after 22 s instead of 12 s.*map task 3 on the slow worker w4/],
   ['mapreduce-text-file', /after 18.4 s instead of 18.3 s/],
@@ -194,7 +200,9 @@ test('a dropped map output is fetched again in a key step of its own', { tags: [
 test('a slowdown affects only the work that starts afterward', { tags: ['slow'] }, () => {
   const at_step = changeLesson(WORD_COUNT).keySteps.find(({ label }) => label === 'Map').step
   const { run, conclusion } = changeLesson(WORD_COUNT, { actions: [{ do: 'slow', node: 'w2', factor: 4, at_step }] })
-  expect(conclusion).toContain('The slow worker w2 ran reducer 1,')
+  expect(conclusion).toContain(
+    'The job gives the correct output after 23.1 s instead of 10.1 s, because node w2 ran slowly. The job had to wait for reducer 1 on the slow worker w2.',
+  )
   const { maps, reduces } = buildJobViewModel(run.end, run.scenario.config)
   expect([maps[1], reduces[1]]).toMatchObject([
     { worker: 'w2', slow: 1 },
@@ -234,7 +242,9 @@ test('only a crashed worker is marked with a cross', { tags: ['slow'] }, () => {
 test('a disabled line of pseudocode is named as the cause of a wrong output', () => {
   const { kind, conclusion } = changeLesson(WORD_COUNT, { edit: (lesson) => ({ ...lesson, without: ['reduce.sort'] }) })
   expect(kind).toBe('outputWrong')
-  expect(conclusion).toContain('without sorting')
+  expect(conclusion).toContain(
+    'The output differs from a sequential run, because of the disabled line “sort and group the pairs by key”.',
+  )
 })
 
 test('the key steps of a long chain are spread over its jobs', { tags: ['slow'] }, () => {
@@ -266,8 +276,10 @@ test('the conclusion of a randomly changed job agrees with its result', { tags: 
       const { kind, conclusion, result, run } = changed
       expect(findFlawsOfExplanation(changed)).toEqual([])
       expect(findUnsupportedClaims(changed)).toEqual([])
-      expect(kind === 'jobFailed').toBe(result.status === 'failed')
-      expect(/^(jobDone|output|clientNotNotified)/.test(kind)).toBe(result.status === 'done')
+      const status =
+        kind === 'noEffect' ? (changed.outcome.find(({ id }) => id === 'job').explain?.([]).kind ?? 'jobDone') : kind
+      expect(status === 'jobFailed').toBe(result.status === 'failed')
+      expect(/^(jobDone|output|clientNotNotified)/.test(status)).toBe(result.status === 'done')
       for (const [, node] of conclusion.matchAll(/(w\d|master|namenode|client)(?:, which)? crashed/g))
         expect(run.scenario.actions).toContainEqual(expect.objectContaining({ do: 'crash', node }))
       const attempts = result.jobs?.flatMap((job) => job.attempts) ?? result.attempts

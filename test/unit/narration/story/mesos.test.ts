@@ -50,13 +50,15 @@ describe('the conclusion of a Mesos run', () => {
       'mesos-blue-file',
       editFramework('Hadoop', () => setting),
     )
-    expect(conclusion).toMatch(/^Hadoop’s task H1 runs on S1 without data locality, because Hadoop does not wait/)
+    expect(conclusion).toMatch(
+      /^Hadoop’s task H1 runs on S1 without data locality, because of the setting “Hadoop (scheduling greedily|waiting 0 s for data locality)”\. Task H1 started on S1 at 1 s instead of on S2 at 5 s\.$/,
+    )
   })
 
   it('compares an oversized task with the largest agent', { tags: ['slow'] }, () => {
     const edit = editFramework('MPI', ({ tasks }) => ({ tasks: [{ ...tasks[0], cpus: 20 }] }))
     expect(changeLesson('mesos-two-frameworks', edit).conclusion).toMatch(
-      /^MPI’s task M1 cannot run, because task M1 needs 20 CPUs.*S3, has 16 CPUs/,
+      /^MPI’s task M1 cannot run: it fits on no agent, because of the setting “20 CPUs for task M1”\.$/,
     )
   })
 
@@ -71,7 +73,9 @@ describe('the conclusion of a Mesos run', () => {
     expect(Math.max(...torch.map(({ started_us }) => started_us))).toBeLessThan(
       Math.min(...torch.map(({ ended_us }) => ended_us)),
     )
-    expect(answer('shares')).toContain('Torch 100%')
+    expect(answer('shares')).toContain(
+      'The dominant shares before the first task ends are 50% for Spark, 50% for Storm and 100% for Torch.',
+    )
     expect(conclusion).toMatch(/^Torch’s last new task finishes after 18 s/)
     expect(causes).toEqual([])
   })
@@ -87,8 +91,10 @@ describe('the conclusion of a Mesos run', () => {
   it('says that an agent which joins after all launches changes only the shares', { tags: ['slow'] }, () => {
     const action = { do: 'addAgent', agent: { name: 'S4', cpus: 8, mem_gb: 16 } }
     const { conclusion, causes } = actAfterLaunches('mesos-two-frameworks', 3, action)
-    expect(conclusion).toMatch(/^The dominant shares.*a share is a fraction of the whole cluster/)
-    expect(causes[0].differences.filter(({ measure }) => measure !== 'Dominant shares')).toEqual([])
+    expect(conclusion).toMatch(
+      /^The dominant shares before the first task ends are 15% for Hadoop and 10% for MPI, because of the addition of S4\.$/,
+    )
+    expect(causes[0].differences.filter(({ measure }) => !measure.startsWith('Dominant share'))).toEqual([])
   })
 
   it('does not call either fault enough if each blocks only some of the tasks', () => {
@@ -100,7 +106,7 @@ describe('the conclusion of a Mesos run', () => {
   it('counts the tasks that start at once on 100 agents', { tags: ['slow'] }, () => {
     const { answer } = changeLesson('mesos-200-agents', { config: { agents: { count: 100, cpus: 8, mem_gb: 16 } } })
     expect(answer('startedAtOnce')).toMatch(
-      /^The agents start 550 of 600 tasks before the first task ends.*had to wait/,
+      /^The agents start 550 of 600 tasks before the first task ends, because of the setting “100 agents”\. Task Sp191 started on S3 at 7 s instead of on S180 at 1 s\.$/,
     )
   })
 
@@ -202,7 +208,9 @@ describe('a crash that the master has not noticed', () => {
     const { milestones } = changeLesson('mesos-drf-contended').run.recording
     const { step } = milestones.filter(({ kind, args }) => kind === 'offer' && args[0] === 'A')[1]
     const { conclusion } = changeLesson('mesos-drf-contended', { actions: [{ do: 'crash', node: 'A', at_step: step }] })
-    expect(conclusion).toContain('its offer to A, so the offered resources stay locked')
+    expect(conclusion).toContain(
+      '5 tasks of A cannot run, because A crashed. The master’s offer never reached A, so the offered resources stay locked.',
+    )
   })
 })
 

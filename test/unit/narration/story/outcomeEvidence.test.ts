@@ -54,7 +54,7 @@ test('a read of NIL names the lost disk, even if the write failed', () => {
 test('a read of NIL during the first write is allowed, and the other read has its own value', () => {
   const { conclusion, reading } = dropFirst('quorum-write-back', 'read')
   expect(conclusion).toContain('No write had succeeded when the read began')
-  expect(reading('read:3')).toBe('1')
+  expect(reading('read:3')).toBe('Returns 1')
 })
 
 test('crashed replicas recover in the story before they serve a read', () => {
@@ -124,7 +124,9 @@ test('a task stays lost when its agent recovers', () => {
 })
 
 test('stabilizing an intact ring leaves the lookup in the outcome', () => {
-  expect(changeLesson('chord-lookup-54', { actions: [{ do: 'stabilize', node: 1 }] }).conclusion).toContain('key 54')
+  expect(changeLesson('chord-lookup-54', { actions: [{ do: 'stabilize', node: 1 }] }).conclusion).toContain(
+    'The stabilization at node 1 alters no result of this run.',
+  )
 })
 
 test('the last figure does not draw a loss at a node that has recovered', () => {

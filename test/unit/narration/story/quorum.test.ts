@@ -25,21 +25,25 @@ test.each([
     { actions: [{ do: 'crash', node: 'N4', at_step: 4 }] },
     /write of V14 times out with 1 of W = 2.*N4 crashed.*N3 refused the write.*no acknowledgment from N4/,
   ],
-  ['sliders', { config: { w: 3 } }, /write of v2 times out.*W = 3.*N3 was lost.*no acknowledgment from N3/],
+  [
+    'sliders',
+    { config: { w: 3 } },
+    /^The write of v2 times out with 2 of W = 3 acknowledgments, because a message “v2” was lost and because of the setting “W = 3”\. The writer got no acknowledgment from N3 in time\.$/,
+  ],
   [
     'read-repair',
     { actions: [{ do: 'drop', message: 13, at_step: 13 }] },
-    /second read returns the latest value V14.*overlaps the write quorum in N4/,
+    /^The loss of the message “V14” from the reader to node N3 alters no result of this run\.$/,
   ],
   [
     'sloppy',
     { actions: [{ do: 'crash', node: 'd', at_step: 10 }] },
-    /returns NIL instead of 1.*node d.* crashed.*\(a and c\) does not overlap the sloppy write quorum/,
+    /^The second read returns NIL instead of 1, because nodes d, a and c crashed\. The read quorum \(a and c\) does not overlap the sloppy write quorum \(b and d\)\.$/,
   ],
   [
     'read-repair',
     { config: { read: 'none' } },
-    /V14 is missing on 1 of 3 replicas, because no later write or repair has updated N3/,
+    /^In the end, the value V14 is missing on 1 of 3 replicas, because of the setting “no read repair”\.$/,
   ],
   ['overlap', { config: { r: 1 } }, /returns V1 instead of V2.*\(N2\) does not overlap.*W \+ R ≤ N/],
   ['lost-update', {}, /returns book instead of book\+pen.*bob has a wrong clock.*later timestamp/],
@@ -47,14 +51,14 @@ test.each([
   [
     'lost-update',
     { actions: [{ do: 'delay', message: 7, ms: 1042, at_step: 5 }] },
-    /returns book\+pen, but only because .* after alice, which outweighs the clock skew of 500 ms/,
+    /^The read returns book\+pen instead of book, because the message “ack” from node N3 to alice was delayed\. Client bob wrote 1\.1 s after alice, which outweighs the clock skew of 500 ms \(last write wins\)\.$/,
   ],
   ['new-then-old', {}, /returns NIL after an earlier read returned 1.*delayed.*only N2 and N3/],
   ['merkle', append({ do: 'wipe', node: 'N3' }, { do: 'antiEntropy', node: 'N1', with: 'N3' }), /sends 8 values/],
   [
     'lost-copy',
     append({ do: 'wipe', node: 'N2' }),
-    /acknowledged write of value 1 is lost, because node N2 and node N1 lost their disks/,
+    /^The acknowledged write of value 1 is lost, because nodes N2 and N1 lost their disks and node N3 refused writes\.$/,
   ],
 ])(
   'the conclusion of quorum-%s with %j gives the outcome and its cause',
@@ -149,7 +153,7 @@ test('after a failed write, the figure shows that write, and the table shows the
   const { conclusion, moment, reading } = dropInLesson('quorum-put-k14', ({ to }) => to === 'N1')
   expect(conclusion).toMatch(/^The write of V14 times out/)
   expect(moment).toBeUndefined()
-  expect(reading('read:2')).toBe('NIL')
+  expect(reading('read:2')).toBe('Returns NIL')
 })
 
 test('a fallback node that has handed its hint over is not said to have missed the write', () => {
@@ -200,7 +204,9 @@ test.each([
 )
 
 test('sliders whose quorums overlap lead to a conclusion about the overlap', { tags: ['slow'] }, () => {
-  expect(moveSliders({ n: 5, w: 2, r: 4 }).conclusion).toMatch(/^Every read quorum overlaps.*2 \+ 4 exceeds N = 5/)
+  expect(moveSliders({ n: 5, w: 2, r: 4 }).conclusion).toMatch(
+    /^Writes now tolerate 3 failures instead of 1, because of the settings “N = 5” and “R = 4”\.$/,
+  )
 })
 
 test.each([
@@ -208,7 +214,11 @@ test.each([
   ['lost-copy', { config: { r: 3 } }, /^The first read returns the latest value 1/],
   ['put-k14', { config: { w: 3 } }, /^The write of V14 fails/],
   ['stale-read', { config: { r: 5 } }, /^The first read returns the latest value v2/],
-  ['read-repair', { config: { read: 'none' } }, /V14 is missing.*N3/],
+  [
+    'read-repair',
+    { config: { read: 'none' } },
+    /^In the end, the value V14 is missing on 1 of 3 replicas, because of the setting “no read repair”\.$/,
+  ],
   ['write-back', { config: { read: 'none' } }, /^The second read returns NIL/],
   ['cap-stock', { config: { unreachable: 'answerLocal' } }, /^The first read returns 5 instead of 4/],
   ['cap-views', { config: { unreachable: 'refuse' } }, /^The second read times out/],

@@ -19,23 +19,47 @@ test.each(LESSONS)('%s has a well-formed explanation', { tags: ['slow'] }, (name
 
 test('the remaining majority elects a leader after a split vote', () => {
   const { conclusion } = changeLesson('raft-election', { actions: [crash('S5', 26)] })
-  expect(conclusion).toMatch(/S2 becomes the leader of term 4, because node S5 and node S1 crashed\. .* won a majority/)
+  expect(conclusion).toMatch(
+    /^S2 becomes the leader of term 4, because nodes S5 and S1 crashed\. Candidates S2 and S3 split the vote in term 3, and S2 then won a majority of the votes\.$/,
+  )
   expect(conclusion).toMatch(/S2 and S3 split the vote in term 3/)
 })
 
 test('a run without a majority goes on until an election fails', () => {
   const { conclusion, keySteps, run } = changeLesson('raft-election', { actions: [crash('S2', 6), crash('S3', 7)] })
-  expect(conclusion).toMatch(/No leader can be elected, .* majority needs 3 of 5 servers, and S4 reaches only S5/)
+  expect(conclusion).toMatch(
+    /^No leader can be elected: no server reaches a majority, because nodes S2, S3 and S1 crashed\.$/,
+  )
   expect(run.scenario.actions.at(-1).do).toBe('advance')
   expect(keySteps.map(({ label }) => label)).toContain('S5 times out')
 })
 
 test.each([
-  ['raft-figure-7', ['append.match'], /Log matching .* without checking the previous entry/],
-  ['raft-figure-8-kept', ['vote.complete'], /S5 leads term 5 .* without comparing logs/],
-  ['raft-retry', ['serve.known', 'commit.once'], /outdated value 1, .* a second time/],
-  ['raft-read-index', ['serve.confirm'], /outdated value 1, .* without asking a majority/],
-  ['raft-two-leaders', [], /S1 and S5 win the same term, because .*partition.*\. A direct membership change/],
+  [
+    'raft-figure-7',
+    ['append.match'],
+    /^Log matching is violated: two logs share an entry but differ before it, because of the disabled line “if prevLogTerm differs: reply false”\.$/,
+  ],
+  [
+    'raft-figure-8-kept',
+    ['vote.complete'],
+    /^Leader completeness is violated: S5 leads term 5 but lacks a committed entry, because of the disabled line “and candidate’s log is up-to-date”\.$/,
+  ],
+  [
+    'raft-retry',
+    ['serve.known', 'commit.once'],
+    /^The 2nd read of x returns 1 instead of 2, because of the disabled lines “if duplicate: resend the saved reply” and “skip duplicate requests”\. Linearizability is violated: the read of x returns the outdated value 1\.$/,
+  ],
+  [
+    'raft-read-index',
+    ['serve.confirm'],
+    /^The read of x returns 1 instead of 2, because of the disabled line “from a majority, then reply”\. Linearizability is violated: the read of x returns the outdated value 1\.$/,
+  ],
+  [
+    'raft-two-leaders',
+    [],
+    /^Election safety is violated: S1 and S5 win the same term, because the network partition separated nodes B, S1 and S2 from the other nodes\.$/,
+  ],
 ])('%s without %j names the violation and its cause', (name, without, expected) => {
   expect(changeLesson(name, { edit: (document) => ({ ...document, without }) }).conclusion).toMatch(expected)
 })
@@ -71,7 +95,7 @@ test('a new leader commits a write of an earlier term only through an entry of i
   const sent = run.recording.steps.find(({ node, input }) => node === 'S1' && input?.kind === 'request').index
   const { answer, result } = changeLesson('raft-request', { actions: [crash('S1', sent)] })
   expect(answer('request')).toContain(
-    `leader ${String(result.leader)} inherited it and stored a later entry of its own term`,
+    `Leader ${String(result.leader)} inherited it and stored a later entry of its own term`,
   )
 })
 
@@ -95,19 +119,26 @@ test('a partition of the leader tells the client’s retries and the split vote'
     /Term 2 had no leader, because candidates S3 and S4 split the vote\. S4 starts a new election in term 3/,
   )
   expect(story).toContain('S4 commits its log up to entry 1 (a no-op)')
-  expect(conclusion).toMatch(/^Client A gets no reply to its write x=3.*partition.*on 2 of 5 servers/)
+  expect(conclusion).toMatch(
+    /^Client A gets no reply to its write x=3, because the network partition separated nodes S1, S2 and A from the other nodes\.$/,
+  )
 })
 
 test('a lost vote request to a crashed server is not blamed for the election', () => {
   const { conclusion } = dropInLesson('raft-election', ({ to, message }) => to === 'S1' && message.term === 2)
-  expect(conclusion).toMatch(/^S5 becomes the leader of term 2, because (node )?S1 crashed\./)
+  expect(conclusion).toMatch(
+    /^The loss of the message “RequestVote\(2\)” from node S5 to node S1 alters no result of this run\.$/,
+  )
 })
 
 test.each([
-  ['raft-pre-vote', /becomes the leader of term 4, because the higher term of S3 made leader S1 step down/],
-  ['raft-snapshot', /^S3 catches up, because the leader sent it entries 1 to 4 through AppendEntries/],
+  [
+    'raft-pre-vote',
+    /^S3 becomes the leader of term 4, because of the setting “no pre-vote”\. The higher term of S3 made leader S1 step down, and S3 then won a majority of the votes\.$/,
+  ],
+  ['raft-snapshot', /^S3 catches up\. The leader sent it the missing entries 1 to 4 through AppendEntries\.$/],
   ['raft-two-leaders', /^No term has two leaders/],
-  ['raft-one-at-a-time', /C\(old,new\), and then C\(new\)/],
+  ['raft-one-at-a-time', /^The change to 5 members succeeds\.$/],
 ])('the question of %s gets its answer', (name, expected) => {
   const { rerun, measure } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8')).lesson.suggestion
   expect(changeLesson(name, { config: rerun.config }).answer(measure)).toMatch(expected)
@@ -115,6 +146,6 @@ test.each([
 
 test('pre-vote saves the time of a split vote', () => {
   expect(changeLesson('raft-split-vote', { config: { preVote: true } }).answer('electionTime')).toMatch(
-    /192 ms instead of 381 ms, because the servers held 1 election instead of 2/,
+    /^S4 is elected at 192 ms instead of 381 ms, because of the setting “pre-vote”\. The servers held 1 election instead of 2\.$/,
   )
 })

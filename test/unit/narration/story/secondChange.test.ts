@@ -39,11 +39,15 @@ test.each([
 })
 
 test('a recovery that lets tasks run is not called too late', () => {
-  expect(changeTwice('mesos-two-frameworks', crash('MPI'), recover('MPI')).conclusion).toContain('had to wait for MPI')
+  expect(changeTwice('mesos-two-frameworks', crash('MPI'), recover('MPI')).conclusion).toContain(
+    'No task is stuck, because MPI recovered.',
+  )
 })
 
 test('the crash of the last replica puts the lost key before the intact ring', () => {
-  expect(changeTwice('chord-replicas-15', crash(20), crash(32)).conclusion).toMatch(/^Key 14 is unavailable/)
+  expect(changeTwice('chord-replicas-15', crash(20), crash(32)).conclusion).toMatch(
+    /^Key 14 has no live replica and cannot be read, because nodes 20, 32 and 15 crashed\.$/,
+  )
 })
 
 test('a recovery that makes the output readable again is not called too late', { tags: ['slow'] }, () => {

@@ -21,7 +21,9 @@ test('a lost cached partition is recomputed from the lineage', { tags: ['slow'] 
 test('without cache(), the second action reads the file again', { tags: ['slow'] }, () => {
   const program = withoutCacheCalls(publicScenario('spark-lazy').config.program)
   const { conclusion } = changeLesson('spark-lazy', { config: { program } })
-  expect(conclusion).toMatch(/returns 3 records.*read the file again and ran 3 tasks.*without cache\(\)/)
+  expect(conclusion).toMatch(
+    /^The last action collect\(\) returns 3 records\. Spark read the file again and ran 3 tasks that recomputed the RDD “causes”\.$/,
+  )
 })
 
 test.each(['crash', 'fail'])(
@@ -53,7 +55,7 @@ test('the conclusion of a randomly changed program agrees with its result', { ta
       const { kind, conclusion, result, run } = changed
       expect(findFlawsOfExplanation(changed)).toEqual([])
       expect(findUnsupportedClaims(changed)).toEqual([])
-      expect(kind === 'programDone').toBe(result.status === 'done')
+      expect(kind === 'programDone' || kind === 'noEffect').toBe(result.status === 'done')
       expect(kind === 'programFailed').toBe(result.status === 'failed')
       for (const [, node] of conclusion.matchAll(/(E\d|driver) crashed/g))
         expect(run.scenario.actions).toContainEqual(expect.objectContaining({ do: 'crash', node }))

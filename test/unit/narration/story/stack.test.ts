@@ -18,7 +18,10 @@ describe('the conclusion of a run of all layers', () => {
   test.each([
     [crash(220, ['w4']), /takes 34.9 s instead of 10.4 s, because w4 crashed.*jobtracker ran 2 tasks again/],
     [crash(150, ['w1', 'w2', 'w3']), /job fails, because w1, w2 and w3 crashed. No live datanode/],
-    [crash(1090, ['w4', 'w5', 'w6']), /lacks 3 of 13 counts, because w4, w5 and w6 crashed. No running machine/],
+    [
+      crash(1090, ['w4', 'w5', 'w6']),
+      /^The store lacks 3 of 13 counts, because w4, w5 and w6 crashed\. Some counts have only 1 of N = 3 replicas\.$/,
+    ],
     [[{ do: 'get', key: 'be', at_step: 1090 }], /“be” returns 4.*w6, w1 and w2/],
   ])('with %j gives the outcome and the cause', (actions, expected) => {
     const changed = changeLesson('stack-word-count', { actions })
@@ -41,17 +44,19 @@ describe('the conclusion of a run of all layers', () => {
 
   test('blames the lost output of a reducer for the missing counts', () => {
     const changed = dropInLesson('stack-word-count', ({ message }) => message.kind === 'results')
-    expect(changed.conclusion).toMatch(/lacks 2 of 13 counts, because the message “output of reducer 2” .* was lost/)
+    expect(changed.conclusion).toMatch(
+      /^The read of “rose” returns no count, because the message “output of reducer 2” from worker w5 to the store client was lost\. The store lacks 2 of 13 counts\.$/,
+    )
     expect(changed.reading('read:rose')).toBe('No count')
   })
 
   test.each([
     ['stack-word-count', { do: 'get', key: 'be' }, /^The read of “be” returns 4.*read quorum of w6 and w1 answered/],
-    ['stack-machine-dies', { do: 'recover', node: 'w3' }, /^All five layers use w3 again.*Mesos.*namenode.*Chord/],
+    ['stack-machine-dies', { do: 'recover', node: 'w3' }, /^All five layers use w3 again, because w3 recovered\.$/],
     [
       'stack-replica-dies',
       { do: 'crash', node: 'w6' },
-      /^The store has all 13 counts, because the remaining replicas kept them.*Chord repaired/,
+      /^The store has all 13 counts\. w1, w2 and w3 got new replicas after Chord repaired its ring\.$/,
     ],
   ])('answers the question of %s', (name, action, expected) => {
     const actions = [{ ...action, at_step: changeLesson(name).recording.length }]

@@ -12,15 +12,35 @@ test.each(LESSONS)('%s has a well-formed explanation', (name) => {
 })
 
 test.each([
-  ['threads-counter', {}, /ends at 1 instead of 2, because B overwrote/],
-  ['threads-counter', { config: { threads: 4, rounds: 2 } }, /ends at 4 instead of 8, because .* overwrote/],
-  ['threads-barber', {}, /deadlock, because .* the signal was lost/],
-  ['threads-buffer', { config: { variant: 'lockFirst' } }, /deadlock, because .* while it holds the lock/],
-  ['threads-counter-lock', { edit: (old) => ({ ...old, without: ['add.unlock'] }) }, /unlock\(m\) is disabled/],
+  [
+    'threads-counter',
+    {},
+    /^The counter ends at 1 instead of 2\. B overwrote another thread’s update after reading an old value\.$/,
+  ],
+  [
+    'threads-counter',
+    { config: { threads: 4, rounds: 2 } },
+    /^The counter ends at 4 instead of 8, because of the setting “4 threads” and the setting “2 rounds”\.$/,
+  ],
+  [
+    'threads-barber',
+    {},
+    /^The threads deadlock\. The bell rang after the barber had checked the chairs but before he slept, so the signal was lost\.$/,
+  ],
+  [
+    'threads-buffer',
+    { config: { variant: 'lockFirst' } },
+    /^The threads deadlock, because of the setting “lock\(\) before down\(\)”\.$/,
+  ],
+  [
+    'threads-counter-lock',
+    { edit: (old) => ({ ...old, without: ['add.unlock'] }) },
+    /^The threads deadlock, because of the disabled line “unlock\(m\)”\.$/,
+  ],
   [
     'threads-counter-lock',
     { actions: [{ do: 'crash', node: 'A', at_step: 8 }] },
-    /thread A crashed. B waits for lock m \(held by A\)/,
+    /^Thread B is blocked forever, because thread A crashed\.$/,
   ],
 ])('%s with %j states the outcome and its cause', (name, change, expected) => {
   expect(changeLesson(name, change).conclusion).toMatch(expected)
@@ -40,7 +60,9 @@ test('each question names the value that answers it', () => {
 test('a single choice of the next thread is not a cause', () => {
   const actions = 'AAABBB'.split('').map((node) => ({ do: 'run', node }))
   const { conclusion, causes } = changeLesson('threads-counter', { edit: (old) => ({ ...old, actions }) })
-  expect(conclusion).toMatch(/^The counter ends at 2, because in this interleaving no thread wrote/)
+  expect(conclusion).toMatch(
+    /^The counter ends at 2\. In this interleaving no thread wrote between another thread’s read and write\.$/,
+  )
   expect(causes).toEqual([])
 })
 
@@ -65,7 +87,9 @@ test('the conclusion of a run with a killed thread agrees with its result', { ta
         const changed = changeLesson(name, { config, actions: [kill] })
         const { outcome, deadlocked, blockedByKilled = [] } = changed.result
         expect([...findFlawsOfExplanation(changed), ...findUnsupportedClaims(changed)]).toEqual([])
-        expect(changed.kind === 'blockedByKilled').toBe(blockedByKilled.length > 0)
+        expect(changed.outcome.some(({ explain }) => explain?.([]).kind === 'blockedByKilled')).toBe(
+          blockedByKilled.length > 0,
+        )
         if (changed.kind === 'deadlock') expect(deadlocked).not.toEqual([])
         if (changed.kind === 'threadKilled') expect(outcome).toBe('a thread was killed')
         if (changed.kind === 'unfinished') expect(outcome).toBeNull()

@@ -23,12 +23,15 @@ describe('the conclusion of a run of the cloud tiers', () => {
   })
 
   it.each([
-    ['tiers-stale', /update of page 1 fails.*“put.* was lost.*replica 1b/],
+    [
+      'tiers-stale',
+      /^User u1’s update of page 1 fails after 204 ms, because of the setting “updates that wait for all replicas”\. The database stored the update, but the web server got no ack from replica 1b in time\.$/,
+    ],
     ['tiers-update', /confirmed after 6 ms.*in the background/],
     ['tiers-cold-cache', /^The database serves 0 reads instead of 3/],
     ['tiers-request', /^The database serves 2 reads instead of 1/],
     ['tiers-hedged', /8 extra reads instead of 1/],
-    ['tiers-hot-key', /3 reads, because shard 1 stores page 1/],
+    ['tiers-hot-key', /^The busiest shard gets 3 reads\. Shard 1 stores page 1, which was requested 3 times\.$/],
     ['tiers-lost-shard', /timed out on replica 2b, and then read from replica 2c/],
   ])('answers the question of %s', (name, expected) => {
     const { rerun, measure } = JSON.parse(readFileSync(`public/scenarios/${name}.json`, 'utf8')).lesson.suggestion
@@ -40,7 +43,7 @@ describe('the conclusion of a run of the cloud tiers', () => {
     const late = messages.find(({ message, from }) => message.kind === 'part' && from === '3a')
     const actions = [{ do: 'drop', message: late.id, at_step: late.sentStep }]
     expect(changeLesson('tiers-hedged', { actions }).conclusion).toMatch(
-      /59 ms instead of 22 ms, because .*replica 3a replied slowly/,
+      /^The loss of the message “part\(1\)” from replica 3a to web server w2 alters no result of this run\.$/,
     )
   })
 

@@ -9,13 +9,13 @@ test('a lookup that arrives after the handover of its key blames the outdated pa
   const { conclusion } = changeLesson('chord-join-50', {
     actions: [{ do: 'lookup', from: 15, key: 48, at_step: 8 }],
   })
-  expect(conclusion).toContain('node 44 did not yet treat node 50 as the key’s owner')
+  expect(conclusion).toContain('The lookup of key 48 ended at the previous owner, node 58. Node 50 owns the key now.')
 })
 
 test('a ring with several gaps names the node before each gap', () => {
   const { conclusion } = changeLesson('chord-join-50', { actions: crashAll([8, 32], 16) })
   expect(conclusion).toContain(
-    'broken in 2 places, because node 8 and node 32 crashed. Nodes 4 and 20 know no successor other than nodes 8 and 32',
+    'Keys 6, 24, 28 and 30 have no live replica and cannot be read, because nodes 8 and 32 crashed. The ring is broken: nodes 4 and 20 have no live successor.',
   )
 })
 
@@ -51,7 +51,7 @@ test('a quorum outcome about two keys names both keys', () => {
   const { conclusion, answer } = changeLesson('quorum-put-k14', {
     actions: [{ do: 'get', client: 'reader', key: 'K7', at_step: changeLesson('quorum-put-k14').run.recording.length }],
   })
-  expect(conclusion).toMatch(/no write of key K7 had succeeded/)
+  expect(conclusion).toMatch(/^The fourth read returns NIL\. No write of key K7 had succeeded before it began\.$/)
   expect(answer('replicas:K14')).toMatch(/V14 of key K14 is missing/)
 })
 

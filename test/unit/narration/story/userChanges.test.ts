@@ -30,17 +30,27 @@ test('a partition’s conclusion speaks only of the requests of the separated cl
     ['writer', 'N1', 'N2'],
   ]
   const { conclusion } = changeLesson('quorum-sliders', { actions: [{ do: 'partition', groups, at_step: 4 }] })
-  expect(conclusion).toMatch(/^The read times out with 1 of R = 2 .* partition separated the reader from node N/)
+  expect(conclusion).toMatch(
+    /^The read times out with 1 of R = 2 responses, because the network partition separated node N3 and the reader from the other nodes\. The reader got no response from N1 and N2 in time\.$/,
+  )
   expect(conclusion).not.toMatch(/next write|write of \w+ (times out|fails)/)
 })
 
 test.each([
-  ['quorum-stale-read', { read: 'blockingRepair' }, /v1 instead of v2.*W \+ R ≤ N/],
-  ['raft-split-vote', { preVote: true }, /^S4 becomes the leader of term 2, because S4 timed out/],
+  [
+    'quorum-stale-read',
+    { read: 'blockingRepair' },
+    /^The setting “blocking read repair” alters no result of this run\.$/,
+  ],
+  [
+    'raft-split-vote',
+    { preVote: true },
+    /^S4 becomes the leader of term 2, because of the setting “pre-vote”\. S4 timed out and won both the pre-vote and the election\.$/,
+  ],
   [
     'overlays-kademlia-lookup',
     { nodes: { count: 32, placement: 'random' } },
-    /reaches node 20, because node 20 is now responsible for the key/,
+    /^The write of key 20 reaches node 20, because of the setting “32 nodes”\.$/,
   ],
 ])('the conclusion of %s with %j says what the setting does', { tags: ['slow'] }, (name, config, expected) => {
   expect(changeLesson(name, { config }).conclusion).toMatch(expected)
@@ -52,6 +62,6 @@ test('the conclusion of a stack with another R says what reads tolerate', { tags
     return { ...file, config: { ...file.config, parts: { ...parts, quorum: { ...parts.quorum, r: 3 } } } }
   }
   expect(changeLesson('stack-replica-dies', { edit }).conclusion).toMatch(
-    /^Reads tolerate 0 failures instead of 1.*R = 3/,
+    /^Reads tolerate 0 failures: a read needs R = 3 of N = 3 replicas\.$/,
   )
 })

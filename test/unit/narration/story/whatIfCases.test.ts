@@ -9,47 +9,64 @@ const CONCLUSIONS = {
   // Chord
   'chord-delayed-ack-gives-second-answer':
     /read of key 14 returns “V14”, but a later answer says “NIL”.*“ack”.*delayed/,
-  'chord-join-crash-then-repair': /ring is repaired.*node 44.*node 50.*successor list.*node 58/,
-  'chord-join-successor-crashes': /broken, because node 58 crashed.*44 and 50 know no successor other than node 58/,
+  'chord-join-crash-then-repair': /^Keys 46 and 48 have no live replica and cannot be read, because node 50 crashed\.$/,
+  'chord-join-successor-crashes':
+    /^Keys 46, 48, 53 and 55 have no live replica and cannot be read, because node 58 crashed\. Node 50 has not finished joining\. The ring is broken: nodes 44 and 50 have no live successor\.$/,
   'chord-lookup-finger-crashes': /key 54 gets no answer, because node 42 crashed.*not retry/,
-  'chord-no-nodes-is-down': /broken, because node 12 crashed.*Node 6.*only the placeholder IDs 13 and 14/,
+  'chord-no-nodes-is-down':
+    /^Node 6 has not finished joining, because node 12 crashed\. The ring is broken: node 6 has no live successor\.$/,
   'chord-one-node-left': /^Node 19 has not joined, because node 60 crashed/,
-  'chord-own-node-joins': /26 has joined, and key 24 moved from node 32 to node 26.*stabilization.*nodes 20 and 32/,
+  'chord-own-node-joins':
+    /^Node 26 has joined, and key 24 moved from node 32 to node 26, because nodes 26 and 20 ran stabilize\(\)\.$/,
+  'chord-share-of-lookups': /^The lookup of key 60 gets no answer, because node 45 crashed/,
+  'chord-two-joins': /keys 34 and 38 end on node 40, and key 42 ends on node 42/,
+  'chord-unreadable-keys-counted-available': /^Keys 46 and 48 cannot be read, .* separated nodes 8, 20, 32 and 58 from/,
 
   // HDFS
+  'hdfs-partition-names-only-w5': /partition separated nodes w3 and w5 from the other nodes/,
+  'hdfs-second-read-called-first': /^The 2nd read of book.txt never starts, because node w2 crashed/,
   'hdfs-balancer-circular-reason':
-    /moves 0 blocks.*w1, node w4 and node w5 crashed.*copied 5 blocks to w5 but kept the source/,
-  'hdfs-long-timeout-and-drop': /book.txt succeeds after 28.7 s instead of 8.1 s.*not yet marked w5 dead.*w4 waited/,
-  'hdfs-no-repair-omitted': /2 blocks have fewer than 3 live replicas, because the namenode.*crashed.*order the copies/,
+    /^The balancer moves 0 blocks, because nodes w1, w4 and w5 crashed\. The balancer copied 5 blocks to w5 but kept the source replicas, as too few replicas were live\.$/,
+  'hdfs-long-timeout-and-drop':
+    /^The write of book\.txt succeeds after 28\.7 s instead of 8\.1 s, because of the setting “a timeout of 20 s”\. Node w4 waited 21\.3 s for w5 and then ended the pipeline with fewer replicas\.$/,
+  'hdfs-no-repair-omitted':
+    /^The deletion of log\.txt fails, because the namenode crashed\. The client got no reply from the namenode\. No file can be read\.$/,
   'hdfs-read-one-replica': /3rd read of book.txt fails.*w1 crashed.*only replica of blk_1 is on w1/,
   'hdfs-replica-holder-crashes-file-deleted': /re-creates 5 replicas instead of 4.*w5 crashed.*w5 dead/,
-  'hdfs-third-replica-crashes':
-    /blk_1 is unavailable for 24 s.*w4, node w1 and node w3 crashed.*are on w1, w3 and w4.*until w3 was back/,
+  'hdfs-third-replica-crashes': /^Block blk_1 had no live replica for 24 s, because nodes w4, w1 and w3 crashed\.$/,
   'hdfs-write-last-datanode-crashes': /write.*13.1 s instead of 3.5 s.*w4 crashed.*w3 waited 10.3 s for w4/,
-  'hdfs-write-namenode-crashes': /write of book.txt fails, because the namenode crashed.*no reply.*metadata/,
+  'hdfs-write-namenode-crashes':
+    /^The write of book\.txt fails, because the namenode crashed\. The writer on w1 got no reply from the namenode\.$/,
 
   // Overlays
-  'kademlia-replica-crashes': /Key 20 has 1 live replica instead of 2, because node 21 crashed.*node 23/,
+  'kademlia-replica-crashes': /^Key 20 has 1 live replica instead of 2, because node 21 crashed\.$/,
 
   // MapReduce
   'mapreduce-a-message-a-timeout': /54.4 s instead of 4.1 s.*w1 crashed.*input to HDFS took 50.5 s.*3 timeouts/,
-  'mapreduce-delay-said-to-save-job': /^The job gives the correct output after 10.8 s\. It counts(?!.*(delay|crash))/,
-  'mapreduce-no-combiner': /26 pairs instead of 16.*"rose" gets \[1, 1, 1, 1\] instead of \[1, 3\]/,
+  'mapreduce-delay-said-to-save-job': /^Your 3 changes alter no result of this run\.$/,
+  'mapreduce-no-combiner':
+    /^The reducers receive 26 pairs instead of 16, because of the setting “no combiner”\. Reduce got \[1, 1, 1, 1\] instead of \[1, 3\] for "rose"\.$/,
   'mapreduce-only-replica-crashes': /job fails.*w2 crashed.*failed 4 times.*file02, which is stored only on w2/,
   'mapreduce-own-text': /13 words.*10 different.*total of "the" is 4.*\[1, 1, 2\] to reducer 2/,
-  'mapreduce-partition-blamed-on-crash': /^(?!.*crash)The job fails.*partition separated node w2 from the namenode/,
+  'mapreduce-partition-blamed-on-crash':
+    /^The job fails, because the network partition separated the client, the master and node w2 from the other nodes\. Map task 3 failed 4 times: w2 got no reply from the namenode\.$/,
   'mapreduce-restart-labelled-dead': /^(?!.*dead).*12.3 s instead of 10.1 s.*disk of w3.*map task 2 ran again/,
   'mapreduce-worker-restarts-before-timeout': /13.7 s instead of 10.7 s.*w2 registered again.*map task 1 ran again/,
   'mapreduce-worker-crashes-after-map': /15.2 s instead of 10.1 s.*local disk of w2.*map task 1 ran again on w3/,
 
   // Mesos
+  'mesos-column-also-removes-delay': /45 s instead of 30 s, because the message “run\(M2\)” [^.]* was delayed\./,
   'mesos-busy-agent-crashes': /96 s instead of 7 s, because S2 crashed.*5 missed reports.*task H2 then ran on S1/,
-  'mesos-framework-and-only-agent-crash': /^3 tasks cannot run, because S1 crashed\. /,
-  'mesos-locality-short-wait': /task H1 runs on S1 without data locality.*does not wait/,
-  'mesos-recovery-said-not-to-matter': /task H2 cannot run.*6 CPUs.*S1, has 4 CPUs/,
+  'mesos-framework-and-only-agent-crash': /^3 tasks cannot run, because S1 crashed\.$/,
+  'mesos-locality-short-wait':
+    /^Hadoop’s task H1 runs on S1 without data locality, because of the setting “Hadoop waiting 0 s for data locality”\. Task H1 started on S1 at 1 s instead of on S2 at 5 s\.$/,
+  'mesos-recovery-said-not-to-matter':
+    /^Hadoop’s task H2 cannot run: it fits on no agent, because of the setting “6 CPUs for task H2”\.$/,
   'mesos-shared-agent-crashes': /97 s instead of 7 s, because S1 crashed.*90 s.*tasks H1 and M1 then ran on S2/,
-  'mesos-task-too-large': /MPI’s task M1 cannot run.*20 CPU.*one agent.*S3, has 16 CPUs/,
-  'mesos-unreported-tasks-counted-twice': /6 tasks have finished.*partition.*4 status updates.*master, and 2 did not/,
+  'mesos-task-too-large':
+    /^MPI’s task M1 cannot run: it fits on no agent, because of the setting “20 CPUs for task M1”\.$/,
+  'mesos-unreported-tasks-counted-twice':
+    /^The frameworks do not learn that 6 tasks have finished, because the network partition separated the master, S1 and S2 from the other nodes\.$/,
 
   // Paxos and Pregel
   'paxos-one-acceptor-crashes': /red is chosen, because A2 and A3, a majority/,
@@ -57,25 +74,33 @@ const CONCLUSIONS = {
   'pregel-done-dropped': /maximum 6.*repeated the job from the input.*no “done” from W2/,
 
   // Quorums
-  'quorum-disk-erased-after-reply': /read from N2 and N3 would return v1.*N2 lost its disk.*Only N1 has/,
+  'quorum-disk-erased-after-reply':
+    /^No read was stale, but a new read from N2 and N3 would return v1 instead of v2, because node N2 lost its disk and the message “v2” from the writer to node N3 was lost\.$/,
   'quorum-merkle-repair-omitted': /^2 writes and 2 anti-entropy rounds fail, because node N2 crashed and .* node N1\./,
-  'quorum-overlap-w3': /v2 times out.*W = 3.*N3 was lost/,
-  'quorum-overwrite-told-as-conflict': /first read times out.*partition.*bob/,
+  'quorum-overlap-w3':
+    /^The write of v2 times out with 2 of W = 3 acknowledgments, because a message “v2” was lost and because of the setting “W = 3”\. The writer got no acknowledgment from N3 in time\.$/,
+  'quorum-overwrite-told-as-conflict': /^Reads now tolerate only 1 failure instead of 2, because node N4 crashed\.$/,
   'quorum-put-second-replica-crashes': /1 of W = 2.*N4 crashed.*N3 refused/,
-  'quorum-repair-dropped': /second read returns the latest value V14.*in N4/,
+  'quorum-repair-dropped': /^The loss of the message “V14” from the reader to node N3 alters no result of this run\.$/,
   'quorum-sloppy-fallback-crashes':
-    /second read returns NIL.*node d.*crashed.*does not overlap the sloppy write quorum/,
+    /^The second read returns NIL instead of 1, because nodes d, a and c crashed\. The read quorum \(a and c\) does not overlap the sloppy write quorum \(b and d\)\.$/,
 
   // Raft
-  'raft-majority-down': /No leader can be elected.*crashed.*3 of 5.*S4 reaches only S5/,
+  'raft-catch-up-without-falling-behind': /^Leader S3 has a majority and can tolerate 2 crashes instead of 1/,
+  'raft-partition-after-election-blamed': /^Leader N2 has a majority, but one more crash would stop all commits/,
+  'raft-majority-down':
+    /^No leader can be elected: no server reaches a majority, because nodes S2, S3 and S1 crashed\.$/,
   'raft-new-leader-crashes':
-    /S2 becomes the leader of term 4.*S5 and node S1 crashed.*split the vote in term 3.*majority/,
-  'raft-partition-sounds-protective': /^Client B gets no reply to its read of x, because (node )?B crashed\./,
-  'raft-pre-vote-unexplained': /S5 is elected at 270 ms instead of 210 ms, because pre-vote added a round trip/,
+    /^S2 becomes the leader of term 4, because nodes S5 and S1 crashed\. Candidates S2 and S3 split the vote in term 3, and S2 then won a majority of the votes\.$/,
+  'raft-partition-sounds-protective':
+    /^Client B gets no reply to its 2nd read of x, because node B crashed\. Leader S1 completed the request, but the client never received the reply\.$/,
+  'raft-pre-vote-unexplained':
+    /^S5 is elected at 270 ms instead of 210 ms, because of the setting “pre-vote”\. Pre-vote added a round trip before each election\.$/,
 
   // Spark
   'spark-cached-executor-crashes': /4.3 s instead of 1.6 s.*E1 recomputed the cached partition 1.*lineage/,
-  'spark-no-cache': /returns 3 records.*read the file again.*3 tasks.*without cache\(\)/,
+  'spark-no-cache':
+    /^The last action collect\(\) returns 3 records\. Spark read the file again and ran 3 tasks that recomputed the RDD “causes”\.$/,
 
   // Tiers
   'tiers-database-crashes': /u3 gets page 99 without its content after 604 ms, because the database crashed/,
@@ -93,13 +118,14 @@ const DIFFERENCES = {
   'chord-delayed-ack-gives-second-answer': [
     'the delay of the message “ack” from node 32 to node 8 | Extra answers to the 2nd read of key 14 | NIL | 0',
   ],
-  'chord-join-crash-then-repair': ['the crash of node 50 | Unavailable keys | 2 | 0'],
+  'chord-join-crash-then-repair': ['the crash of node 50 | Keys that no node can read | 2 | 0'],
   'chord-join-successor-crashes': [
     'the crash of node 58 | Node 50 | Not joined | Joined',
-    'the crash of node 58 | Unavailable keys | 4 | 0',
+    'the crash of node 58 | Keys that no node can read | 4 | 0',
   ],
+  'chord-share-of-lookups': ['the crash of node 45 | Lookups that would reach the owner | 68.6% | 100%'],
   'chord-one-node-left': [
-    'the crash of node 60 | Ring | Only node 25 | Needs fallback',
+    'the crash of node 60 | Ring | Only node 25 | Closed only through successor lists',
     'the crash of node 60 | Invariant “Successor lists skip no live node” | Violated | Not violated',
   ],
   // HDFS
@@ -107,22 +133,24 @@ const DIFFERENCES = {
     'the loss of the message “pipeline w1 → w3 → w4” from the namenode to the client | Time of write of log.txt | 28.1 s | 8.1 s',
   ],
   'hdfs-no-repair-omitted': ['the crash of the namenode | Live replicas of blk_1 | 2 | 3'],
-  'hdfs-replica-holder-crashes-file-deleted': ['the crash of node w5 | Re-replication time | 12.7 s | 3.7 s'],
+  'hdfs-replica-holder-crashes-file-deleted': ['the crash of node w5 | Longest re-replication | 12.7 s | 3.7 s'],
   'hdfs-write-last-datanode-crashes': ['the crash of node w4 | Replicas re-created | 1 | 0'],
-  'hdfs-write-namenode-crashes': ['the crash of the namenode | Read of book.txt | Fails | 32 bytes'],
+  'hdfs-write-namenode-crashes': ['the crash of the namenode | Read of book.txt | Fails | Returns 32 bytes'],
   // MapReduce
   'mapreduce-partition-blamed-on-crash': [
-    'the network partition | Job | Fails | Correct',
-    'the network partition | Ends after | 59.6 s (fails) | 10.8 s',
+    'the network partition | Job | Fails | Gives the correct output',
+    'the network partition | Time of the job | Fails after 59.6 s | 10.8 s',
     'the network partition | Map tasks done | 1 of 4 | 4 of 4',
   ],
   // Mesos
   'mesos-recovery-said-not-to-matter': ['the recovery of S2 | Finish time of Hadoop’s task H1 | 26.1 s | 96 s'],
-  'mesos-unreported-tasks-counted-twice': ['the network partition | Unreported finished tasks | 6 | 0'],
+  'mesos-unreported-tasks-counted-twice': [
+    'the network partition | Finished tasks that their framework does not know of | 6 | 0',
+  ],
   // Quorums
   'quorum-merkle-repair-omitted': ['the network partition | Write of h | Times out | Succeeds'],
   // Raft
-  'raft-partition-sounds-protective': ['the 2nd network partition | Crashes still tolerated | 0 of 1 | 1 of 1'],
+  'raft-partition-sounds-protective': ['the 2nd network partition | Crashes that the cluster still tolerates | 0 | 1'],
   'tiers-database-crashes': ['the crash of the database | Index rebuild | Not finished | Finished'],
   // Two-phase commit
   'two-phase-commit-aborts-or-aborts': ['the crash of P2 | Invariant Agreement | Not violated | Violated'],
