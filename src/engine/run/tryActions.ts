@@ -7,11 +7,12 @@ import type { Protocol } from './protocol.ts'
 import { instructionsForAction } from './run.ts'
 
 /** The page tries requests between two frames, so it cannot wait for more steps than this. */
-const MAX_STEPS = 20_000
+const MAX_STEPS = 10_000
+const MAX_ACTIONS = 1_000
 
 /**
  * Starts actions at the same moment in a copy of a world, and runs the protocol until their requests have returned or
- * nothing is left to do. The copy has no periodic maintenance and no random loss, so it shows what this state allows.
+ * nothing is left to do. The copy has no periodic maintenance and no random loss or latency, so it shows what this state allows.
  *
  * @returns the operation of each action, if that action has started one. Undefined if the requests take too many steps.
  */
@@ -22,8 +23,14 @@ export function tryActions<S, M, T, C>(
   actions: readonly ScenarioAction[],
 ): (UserOperation | undefined)[] | undefined {
   if (actions.length === 0) return []
-  if (actions.length > MAX_STEPS) return undefined
-  const network = { ...scenario.network, loss: 0, duplication: 0 }
+  if (actions.length > MAX_ACTIONS) return undefined
+  const { latency_ms } = scenario.network
+  const network = {
+    ...scenario.network,
+    latency_ms: typeof latency_ms === 'number' ? latency_ms : 0,
+    loss: 0,
+    duplication: 0,
+  }
   const kernel = new Kernel(protocol.behavior(scenario), network, scenario.seed, protocol.checking?.evaluateResult)
   kernel.startFrom(world)
   const pending = new Set<number>()

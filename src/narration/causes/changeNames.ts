@@ -1,3 +1,4 @@
+import type { Address } from '../../engine/kernel/role.ts'
 import type { Step } from '../../engine/record/step.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { isMessageAction } from '../../engine/run/commonActions.ts'
@@ -104,7 +105,7 @@ export function nameActionTarget(
 ): Sentence | undefined {
   const { node = step.node } = action
   const { file, key, framework, agent } = fieldsOf(action)
-  const nameNode = protocol.story?.nameNode ?? nodeNounPhrase
+  const nameNode = (one: Address) => protocol.story?.nameNode?.(one, run.end) ?? nodeNounPhrase(one)
   const record = isMessageAction(action) ? run.recording.message(action.message) : undefined
   if (record !== undefined) {
     const label = findLabelOfMessage(protocol, run, action) ?? ''

@@ -20,7 +20,8 @@ export function describeNoEffect(protocol: AnyProtocol, { run, withoutUser }: Te
   if (!withoutUser || !originalScenario) return undefined
   if (hasEditedCode(protocol, scenario, originalScenario) || hasChangedWorkload(protocol, run)) return undefined
   const { changes, differences } = withoutUser
-  if (differences.some(({ value, without }) => value?.isBad && !without?.isBad)) return undefined
+  if (differences.some(({ id, value, without }) => value?.isBad && !without?.isBad && !id.startsWith('invariant:')))
+    return undefined
   const names =
     changes.length > MAX_NAMED_CHANGES
       ? [`your ${changes.length} changes`]

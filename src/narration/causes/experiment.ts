@@ -20,8 +20,6 @@ export interface CauseExperiment {
   readonly differences: readonly OutcomeDifference[]
   /** The values that these changes may be blamed for. */
   readonly explainedIds: ReadonlySet<string>
-  /** The values that are exactly the same with any one of several changes. Others fail in different ways. */
-  readonly sameWithEachIds?: ReadonlySet<string>
 }
 
 /** A run with its outcome, and the evidence for its causes. */

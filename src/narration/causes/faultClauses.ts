@@ -46,8 +46,6 @@ interface FaultContext {
   readonly run: FinishedRun
   /** Whether to count several targets instead of naming them, and to omit the details of messages and partitions. */
   readonly isBrief: boolean
-  /** Whether each of the changes alone leads to the same value. */
-  readonly isEachEnough: boolean
 }
 
 /** The action `slow` can also restore a node's speed, and then has no predicate. */
@@ -62,14 +60,14 @@ export function describeFaults(context: FaultContext, causes: readonly Cause[]):
     .sort(([a], [b]) => LAST_VERBS.indexOf(a) - LAST_VERBS.indexOf(b))
     .map(([verb, group]) => ({ group, clause: describeFaultsOfVerb(context, verb, group) }))
   const clauses = described.flatMap(({ clause }) => (clause ? [clause] : []))
-  const names = described.flatMap(({ group, clause }) => (clause ? [] : group.map(({ change }) => change.name)))
+  const names = described.flatMap(({ group, clause }) =>
+    clause ? [] : group.map(({ change }) => (change.step?.kind === 'partition' ? [change.shortName] : change.name)),
+  )
   const reasons = [
     ...(clauses.length > 0 ? [say`because ${joinSentences(clauses)}`] : []),
     ...(names.length > 0 ? [say`because of ${joinSentences(names)}`] : []),
   ]
-  // Two equal partitions read as one cause.
-  const isEachEnough = context.isEachEnough && causes.some((cause) => verbOfCause(cause) !== 'partition')
-  return say`${joinSentences(reasons)}${isEachEnough ? ` (${causes.length === 2 ? 'either' : 'each'} alone is enough)` : ''}`
+  return joinSentences(reasons)
 }
 
 function describeFaultsOfVerb(context: FaultContext, verb: string, causes: readonly Cause[]): Sentence | undefined {
@@ -77,9 +75,7 @@ function describeFaultsOfVerb(context: FaultContext, verb: string, causes: reado
   const maxTargets = isBrief ? 1 : MAX_NAMED_TARGETS
   if (verb === 'partition') {
     const [first = [], second] = withoutRepetitions(causes.map((cause) => describePartition(context, cause)))
-    return second || isBrief
-      ? [`the network was partitioned${causes.length > 1 ? ` ${causes.length} times` : ''}`]
-      : say`the network partition ${first}`
+    return second || isBrief ? undefined : say`the network partition ${first}`
   }
   const [one, several, noun] = PREDICATES[verb] ?? []
   if (one === undefined) return verb in FIXED_CLAUSES ? [FIXED_CLAUSES[verb] as string] : undefined
@@ -110,9 +106,12 @@ const withoutRepetitions = (phrases: readonly Sentence[]): Sentence[] => [
 
 /** Describes a partition by its groups. */
 function describePartition({ protocol, run }: FaultContext, { change: { step } }: Cause): Sentence {
-  const nameNode = protocol.story?.nameNode ?? nodeNounPhrase
+  const nameNode = (one: Address) => protocol.story?.nameNode?.(one, run.end) ?? nodeNounPhrase(one)
   const { networkPartition: listed = [], addresses } = run.recording.frame(step?.index ?? 0)
-  const unlisted = withoutItems(addresses, listed.flat()).map((node) => [node])
+  // A node in no group is isolated, which matters only if it takes part in the run.
+  const unlisted = withoutItems(addresses, listed.flat())
+    .filter((node) => run.recording.messages.some(({ from, to }) => from === node || to === node))
+    .map((node) => [node])
   const groups = [...listed, ...unlisted].sort(ascendingBy('length'))
   if (hasOverlappingGroups(listed)) return [`split the nodes into ${groups.length} overlapping groups`]
   const [smaller = [], larger = []] = groups

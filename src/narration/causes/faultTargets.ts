@@ -24,5 +24,8 @@ export function doesChangeHitMessage(
   const { kind, index = 0, messageId } = change.step ?? {}
   if (kind === 'drop' || kind === 'delay') return messageId === id
   const isOfKind = lost === (kind === 'crash' ? 'receiverDown' : 'partition')
-  return isOfKind && index <= endStep && doesChangeDisconnect(run, change, to, from)
+  // A later partition replaces an earlier one.
+  const isInForce =
+    kind !== 'partition' || run.recording.steps.slice(index, endStep).every((step) => step.kind !== 'partition')
+  return isOfKind && index <= endStep && isInForce && doesChangeDisconnect(run, change, to, from)
 }

@@ -2,11 +2,10 @@
 
 import { greatest } from 'd3-array'
 import { distinctItems } from '../../engine/text/collections.ts'
-import { fieldsOf } from '../../engine/text/fields.ts'
 import type { Cause, FinishedRun, RunChange, StoryValue } from '../story/labStory.ts'
 import { formatReading, numberOfReading, type OutcomeValue } from '../story/outcome.ts'
 import type { OutcomeDifference, TestedRun } from './experiment.ts'
-import { FAULT_ACTIONS, isFault, isRecovery, isSlowdown } from './faultActions.ts'
+import { FAULT_ACTIONS, isFault, isRecovery } from './faultActions.ts'
 
 /** Any change shifts the random latencies, so a smaller difference in time says nothing about the change. */
 const MIN_RELATIVE_TIME_DIFFERENCE = 0.05
@@ -82,8 +81,10 @@ export function findCauses({ run, experiments }: TestedRun, value: StoryValue): 
   }
   const isOtherThanRecovery = ({ change }: Cause) => !isRecovery(change)
   const isDecisiveCause = ({ without }: Cause) => !without?.isBad
-  // One fault can cause a failure, and another fault can decide whether it is a timeout or no result at all.
-  const decidesKind = ({ change }: Cause) => value.reading.type === 'text' && change.isByUser && isFault(change)
+  // The lesson's fault can cause a failure, and the user's fault can decide whether it is a timeout or no result at all.
+  const isUserBlamed = altering.some((cause) => cause.change.isByUser && isDecisiveCause(cause))
+  const decidesKind = ({ change }: Cause) =>
+    !isUserBlamed && value.reading.type === 'text' && change.isByUser && isFault(change)
   const needed = altering.filter((cause) => isDecisiveCause(cause) || decidesKind(cause))
   // A recovery is named only if nothing else that the user did is to blame.
   const hasOtherCauseOfUser = needed.some((cause) => cause.change.isByUser && isOtherThanRecovery(cause))
@@ -93,48 +94,11 @@ export function findCauses({ run, experiments }: TestedRun, value: StoryValue): 
   return keepSameDirection(value, altering.filter(isOtherThanRecovery))
 }
 
-/**
- * Returns the causes that a sentence names. It omits those that only keep a request or a job running until a fault
- * strikes: a slowdown, a setting or a lesson's fault without which it ends first, and everything before the crash of the requesting node.
- */
-export function selectNamedCauses(
-  { recording, scenario }: FinishedRun,
-  value: StoryValue,
-  causes: readonly Cause[],
-): Cause[] {
-  const faults = causes.filter(({ change }) => isFault(change) || isRecovery(change))
-  const { client, from } = fieldsOf(scenario.actions[value.request ?? -1])
-  const requester =
-    recording.steps.find(({ action }) => action !== undefined && action === value.request)?.node ?? client ?? from
-  const crashesRequester = ({ change: { step }, repeated }: Cause) =>
-    step?.kind === 'crash' &&
-    step.node === requester &&
-    faults.every((other) => other.change.step === step || other.repeated !== repeated)
-  const mayOnlyProlong = ({ change }: Cause) =>
-    isSlowdown(change) || (value.about === 'request' && value.isBad && !(isFault(change) && change.isByUser))
-  const onlyProlongs = (cause: Cause) =>
-    mayOnlyProlong(cause) && faults.some(({ change }) => comesTooLate(change, cause))
-  // A read changes no data, so it can only have shifted other events in time.
-  const isRead = ({ change }: Cause) => ['get', 'read', 'lookup'].includes(change.action?.do ?? '')
-  return preferWhere(preferWhere([...causes], crashesRequester), (cause) => !onlyProlongs(cause) && !isRead(cause))
-}
-
-/** Whether a fault follows the value's event in a repetition, or follows the step at which that run would have ended. */
-function comesTooLate({ action, actionIndex }: RunChange, { repeated, without }: Cause): boolean {
-  const isSame = (index: number | undefined) => index !== undefined && repeated.idOfAction(index) === actionIndex
-  const step = repeated.recording.steps.find((one) => isSame(one.action))
-  // A repetition schedules a fault by its time alone if the run would otherwise end before that fault.
-  const isAfterEnd =
-    action?.at_step !== undefined &&
-    repeated.scenario.actions.some(({ at_step }, i) => isSame(i) && at_step === undefined)
-  return isAfterEnd || (step?.index ?? 0) > (without?.settledStep ?? Infinity)
-}
-
 /** A user's fault and a lesson's fault that are each enough share a repetition, so both are kept. */
 const preferCausesOfUser = (causes: Cause[]): Cause[] =>
   preferWhere(causes, ({ repeated }) => causes.some((other) => other.repeated === repeated && other.change.isByUser))
 
-const preferWhere = (causes: Cause[], test: (cause: Cause) => boolean): Cause[] =>
+export const preferWhere = (causes: Cause[], test: (cause: Cause) => boolean): Cause[] =>
   causes.some(test) ? causes.filter(test) : causes
 
 /** A crash makes a job longer, and a recovery makes it shorter again. One sentence cannot give both as the reason. */

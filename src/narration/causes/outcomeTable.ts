@@ -77,7 +77,7 @@ export function buildOutcomeTable(
       const rank = rankRow(id)
       return rank === undefined ? [] : { id, label, rank }
     })
-    .sort((a, b) => a.rank - b.rank)
+    .sort((a, b) => a.rank - b.rank || toldIds.indexOf(a.id) - toldIds.indexOf(b.id))
     .map(({ id, label, rank }, i): OutcomeRow => {
       const value = values.get(id)
       const isMarked = i < MAX_ROWS_WITH_EVIDENCE && (rank === 1 || value?.isBad || differences[0]?.has(id))
@@ -106,12 +106,13 @@ const isComparable = ({ value, without }: Partial<OutcomeDifference> = {}): bool
 
 const formatCell = (value: OutcomeValue | undefined) => (value ? formatReading(value.reading) : MISSING_VALUE_TEXT)
 
-/** Returns a title such as "Without the crash of w1 and w2", or "With R = 2" for a setting. */
+/** Returns a title such as "Without the crashes of w1 and w2", or "With R = 2" for a setting. */
 function formatColumnTitle(changes: readonly RunChange[]): string {
   const originals = changes.flatMap(({ originalSetting }) => originalSetting ?? [])
   if (originals.length === changes.length) return `With ${LIST_WITHOUT_SERIAL_COMMA.format(originals)}`
   const names = changes.map(({ shortName }) => shortName)
   const [start = '', ...otherStarts] = distinctItems(names.map((name) => /^the \S+ of /.exec(name)?.[0]))
   const shared = otherStarts.length === 0 ? start : ''
-  return `Without ${shared}${LIST_WITHOUT_SERIAL_COMMA.format(names.map((name) => name.slice(shared.length)))}`
+  const noun = names.length > 1 ? shared.replace(/(crash|loss) of /, '$1es of ') : shared
+  return `Without ${noun}${LIST_WITHOUT_SERIAL_COMMA.format(names.map((name) => name.slice(shared.length)))}`
 }

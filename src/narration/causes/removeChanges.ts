@@ -210,7 +210,11 @@ function placeAction(
   const { steps, messages } = recording
   const full = nameEvents(protocol, { steps, messages, times_us: steps.map(({ time_us }) => time_us) })
   const shortened = nameEvents(protocol, trace)
-  const found = findCounterpart(full.steps, anchor - 1, shortened.steps) + 1
+  // An event that a removed request has caused is gone, although an equal request may cause one that looks the same.
+  let origin = recording.step(anchor)
+  while (origin?.causedBy && origin.kind !== 'timer') origin = recording.step(origin.causedBy)
+  const isGone = origin?.kind === 'command' && removed.has(origin.action ?? Number.NaN)
+  const found = isGone ? 0 : findCounterpart(full.steps, anchor - 1, shortened.steps) + 1
   const time_us = recording.step(anchor)?.time_us ?? 0
   const sameTime = trace.times_us.findLastIndex((other_us) => other_us <= time_us) + 1
   if (!isMessageAction(action) && (FAULT_ACTIONS.has(action.do) || RECOVERY_ACTIONS.has(action.do))) {

@@ -116,14 +116,12 @@ function* findSufficientChanges(
     }
     const repetition = (yield* repeat(needed)) as Repetition
     const explainedIds = new Set(listAltered(repetition))
-    const sameWithEachIds = new Set(explainedIds)
     for (const change of needed) {
       const withOne = yield* repeat(needed.filter((other) => other !== change))
       for (const other of listAltered(withOne)) explainedIds.delete(other)
-      for (const difference of withOne?.differences ?? []) sameWithEachIds.delete(difference.id)
     }
     if (explainedIds.size > 0)
-      experiments.push({ ...repetition, changes: needed as CauseExperiment['changes'], explainedIds, sameWithEachIds })
+      experiments.push({ ...repetition, changes: needed as CauseExperiment['changes'], explainedIds })
     remaining = remaining.filter((other) => other !== id && !explainedIds.has(other))
   }
   return experiments

@@ -1,26 +1,11 @@
 // Writes the conclusion of a run.
-
 import type { Recording } from '../../engine/record/recording.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
-import { haveSameItemsInOrder, maxOverItems } from '../../engine/text/collections.ts'
-import { capitalize } from '../../engine/text/plural.ts'
-import { describeNoEffect } from '../causes/describeNoEffect.ts'
+import { maxOverItems } from '../../engine/text/collections.ts'
 import type { TestedRun } from '../causes/experiment.ts'
-import { isEventMissing } from '../causes/experimentEvidence.ts'
-import { isFault } from '../causes/faultActions.ts'
-import { describeFaults } from '../causes/faultClauses.ts'
-import { findCauses, selectNamedCauses } from '../causes/findCauses.ts'
-import { changedValueInSentence, say, wrongValueInSentence } from '../sentence.ts'
-import {
-  findAnswer,
-  isLostData,
-  listAlteredValues,
-  listTellableValues,
-  rankOfValue,
-  sortByImportance,
-  type TellableValue,
-} from './chooseValues.ts'
-import type { AnyProtocol, Cause, RunChange, StoryValue, ValueExplanation } from './labStory.ts'
+import type { AnyProtocol, StoryValue, ValueExplanation } from './labStory.ts'
+import { listStatements } from './listStatements.ts'
+import type { Statement } from './stateValue.ts'
 
 export const MAX_CONCLUSION_WORDS = 40
 const MAX_SENTENCES = 3
@@ -30,14 +15,6 @@ export interface Conclusion
   readonly says: Sentence
   /** The parts of `says` that are about a value. */
   readonly statements: readonly { readonly value: StoryValue; readonly says: Sentence }[]
-}
-
-interface Statement {
-  readonly value?: StoryValue
-  readonly explanation: ValueExplanation
-  readonly blamed: readonly RunChange[]
-  /** The wordings, from the shortest to the most preferred. */
-  readonly wordings: readonly Sentence[]
 }
 
 /**
@@ -71,47 +48,6 @@ export function concludeRun(protocol: AnyProtocol, tested: TestedRun, askedMeasu
   }
 }
 
-function listStatements(
-  protocol: AnyProtocol,
-  tested: TestedRun,
-  askedMeasure: string | undefined,
-): Record<'required' | 'optional', Statement[]> {
-  const values = listTellableValues(tested)
-  const altered = listAlteredValues(tested, values)
-  const failures = sortByImportance(values.filter(({ isBad }) => isBad))
-  const answer = findAnswer(tested, values, askedMeasure)
-  const isAnswerToChange = tested.run.changes.some(({ step }) => step.action === answer?.request)
-  const hasNoEffect = altered.length === 0 && !isAnswerToChange && (!answer || askedMeasure === undefined)
-  const noEffect = hasNoEffect && values.length > 0 ? describeNoEffect(protocol, tested) : undefined
-  const lead = answer ?? altered[0] ?? (noEffect ? undefined : (failures[0] ?? values[0]))
-  const required = lead ? [stateValue(protocol, tested, lead)] : []
-  const optional: Statement[] = []
-  if (noEffect) {
-    const explanation = { kind: 'noEffect', outcome: '' }
-    const list = lead ? optional : required
-    list.push({ explanation, blamed: [], wordings: [capitalizeSentence(noEffect)] })
-  }
-  for (const value of failures) {
-    const told = [...required, ...optional]
-    const toldFailures = told.flatMap((statement) => (statement.value?.isBad ? statement.value : []))
-    const isNews = tested.withoutUser ? altered.includes(value) : toldFailures.length === 0
-    const isOfNewRank = toldFailures.every((other) => rankOfValue(other) !== rankOfValue(value))
-    if (value === lead || !(isLostData(value) || (isNews && isOfNewRank))) continue
-    const statement = stateValue(
-      protocol,
-      tested,
-      value,
-      told.findLast((one) => one.value),
-    )
-    const { kind, redundantAfter } = statement.explanation
-    if (told.some(({ explanation }) => explanation.kind === kind || explanation.kind === redundantAfter)) continue
-    // An answer must not hide a failure.
-    const list = isLostData(value) || toldFailures.length === 0 ? required : optional
-    list.push(statement)
-  }
-  return { required, optional }
-}
-
 /** Starts with the shortest wordings, and then adds the most important words first while the conclusion has space. */
 function fitToLength(required: readonly Statement[], optional: readonly Statement[]): Map<Statement, Sentence> {
   let chosen = new Map(required.map((statement) => [statement, statement.wordings[0] ?? []]))
@@ -132,64 +68,6 @@ const join = (sentences: readonly Sentence[]): Sentence =>
   sentences.flatMap((says, i) => (i === 0 ? says : [' ', ...says]))
 
 export const countWords = (says: Sentence): number => sentenceToText(says).trim().split(/\s+/).length
-
-/** @param previous the statement before this one. Only the first statement has a mechanism. */
-function stateValue(protocol: AnyProtocol, tested: TestedRun, value: TellableValue, previous?: Statement): Statement {
-  const all = value.namesItsCause ? [] : findCauses(tested, value)
-  const explanation = value.explain(all)
-  const causes = selectNamedCauses(tested.run, value, all)
-  const blamed = causes.map(({ change }) => change)
-  const outcome = (value.isBad ? wrongValueInSentence : changedValueInSentence)(explanation.outcome)
-  const alone = explanation.written ?? say`${outcome}.`
-  const statement = { value, explanation, blamed }
-  const isEachEnough = tested.experiments.some(
-    ({ repeated, sameWithEachIds }) =>
-      sameWithEachIds?.has(value.id) && causes.length > 1 && causes.every((cause) => cause.repeated === repeated),
-  )
-  const blame = (some: readonly Cause[], isBrief: boolean) =>
-    some.length > 0
-      ? say`${outcome}, ${describeFaults({ protocol, run: tested.run, isBrief, isEachEnough }, some)}.`
-      : alone
-  // If space is short, the user's own changes are named, and the lesson's faults stay in the table.
-  const ofUser = causes.filter(({ change }) => change.isByUser)
-  const fewer = ofUser.length > 0 && !isEachEnough ? ofUser : causes
-  const [brief, full] = [blame(fewer, true), blame(causes, false)]
-  if (previous)
-    return { ...statement, wordings: haveSameItemsInOrder(blamed, previous.blamed) ? [alone] : [alone, brief, full] }
-  const explain = (start: Sentence, some: readonly Cause[]) => {
-    const mechanism = findMechanism(protocol, tested, explanation, some)
-    return mechanism ? [say`${start} ${capitalizeSentence(mechanism)}.`] : []
-  }
-  const explained = explain(full, causes)
-  // A mechanism says more than the details of a message, but less than the groups of a partition.
-  const hasPartition = blamed.some(({ action }) => action?.do === 'partition')
-  const shorter =
-    hasPartition || explained.length === 0 ? [] : [...explain(brief, fewer), ...explain(blame(causes, true), causes)]
-  if (explanation.written)
-    return { ...statement, wordings: causes.length > 0 ? [alone, ...shorter, ...explained] : [alone] }
-  return { ...statement, wordings: [alone, brief, full, ...shorter, ...explained] }
-}
-
-/** Returns an event of this run that the run without a cause lacks. Without causes, there is no such run to consult. */
-function findMechanism(
-  protocol: AnyProtocol,
-  { run }: TestedRun,
-  { mechanisms = [], detail, written }: ValueExplanation,
-  causes: readonly Cause[],
-): Sentence | undefined {
-  if (causes.length === 0 || written) return mechanisms[0]?.says ?? detail
-  // If the sentence names a fault, the mechanism must belong to a fault too.
-  const faults = causes.filter(({ change }) => isFault(change))
-  return mechanisms.find((event) =>
-    (faults.length > 0 ? faults : causes).some(({ repeated }) => isEventMissing(protocol, run, event, repeated)),
-  )?.says
-}
-
-const capitalizeSentence = ([first = '', ...rest]: Sentence): Sentence => [
-  // A name such as "w2" or "stabilize()" keeps its case.
-  typeof first === 'string' ? first.replace(/^[a-z]+(?![\w(.])/, capitalize) : first,
-  ...rest,
-]
 
 /** If a function that the user wrote, such as a map function, has failed by the end of the run, returns the error. */
 export function describeUserCodeFailure(protocol: AnyProtocol, recording: Recording): Sentence | undefined {

@@ -1,7 +1,7 @@
 import type { Fact } from '../../engine/kernel/fact.ts'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { Address } from '../../engine/kernel/role.ts'
-import type { UserOperation } from '../../engine/kernel/world.ts'
+import type { UserOperation, World } from '../../engine/kernel/world.ts'
 import type { Frame } from '../../engine/record/frame.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import type { Step } from '../../engine/record/step.ts'
@@ -175,7 +175,7 @@ export interface LabStory<Run extends Pick<FinishedRun, 'scenario'> = FinishedRu
   /** The actions that only together define the run, such as the choices of the next thread. They are not tested either. */
   readonly workloadActions?: readonly string[] | undefined
   /** Names a node in the name of a change, if the lab has a better noun than "node". */
-  readonly nameNode?: ((node: Address) => Sentence) | undefined
+  readonly nameNode?: ((node: Address, world: World) => Sentence) | undefined
   suggest?(run: Run): SuggestedChange<Run['scenario']['config']> | undefined
   /**
    * If the run ends before the consequence of a change shows, returns the seconds to wait for it. It must return

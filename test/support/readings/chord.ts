@@ -64,7 +64,7 @@ export const CHORD_READERS = {
   },
   ring(context, _, { reading: { text } }) {
     const { members, next, cycleCount, onCycle } = followSuccessors(context)
-    if (text === 'No live node') return members.length === 0
+    if (text === 'None') return members.length === 0
     if (text.startsWith('Broken')) return [...next.values()].includes(undefined)
     if (text.startsWith('Split')) return text === `Split into ${cycleCount} rings`
     if (text.startsWith('Skips')) return onCycle.size < members.length

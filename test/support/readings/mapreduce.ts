@@ -53,6 +53,7 @@ export const HDFS_READERS = {
   deleteTime: readDuration,
   unavailableBlocks: (context) =>
     countWhere(storedBlocksOf(context), (block) => block.bytes > 0 && isUnreadable(context, block)),
+  blocks: (context) => storedBlocksOf(context).length,
   underReplicated: (context) => countWhere(listBlocks(context), ({ live }) => live.length < context.config.replication),
   fewestReplicas: (context) =>
     storedBlocksOf(context).length > 0 ? Math.min(...listBlocks(context).map(({ live }) => live.length)) : 'No blocks',
@@ -63,6 +64,8 @@ export const HDFS_READERS = {
   namenode: ({ isUp, areConnected }) =>
     isUp('namenode') && (!isUp('client') || areConnected('client', 'namenode')) ? 'Reachable' : 'Unreachable',
   repairCopies: (context) => countWhere(listDeliveries(context, 'replica'), ({ message }) => !message.moves),
+  surplusReplicas: (context, _, { reading: { count } }) =>
+    count <= listDeliveries(context, 'discard').flatMap(({ message }) => message.blocks).length,
   repairTime({ recording }, _, { reading: { time_us } }) {
     const ends = recording.steps.filter(({ milestone }) => milestone?.kind === 'fullyReplicated')
     const orders = recording.messages.filter(({ message }) => message.kind === 'copy')

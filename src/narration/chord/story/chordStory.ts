@@ -6,7 +6,7 @@ import type { ChordFact } from '../../../protocols/chord/facts.ts'
 import { type ChordMessage, type ChordState, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
 import { successorListOf } from '../../../protocols/chord/state.ts'
-import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
 import { dhtNodeAtSentenceStart, dhtNodeInSentence } from '../../dht/sentences.ts'
 import type { DhtStoryRules, DhtValue } from '../../dht/story/dhtRun.ts'
@@ -73,6 +73,7 @@ function rulesOf(run: FinishedChordRun): DhtStoryRules {
     guarantees: [
       {
         setting: 'successors',
+        applies: liveDhtNodes(run.end).length > scenario.config.successors,
         failure: 'break the ring',
         kindOfCrashes: 'adjacent',
         provoke: () => suggestBreakingRing(run),
@@ -90,13 +91,14 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
   const rules = rulesOf(run)
   const survey = surveyChordRun(run, rules)
   const ring = measureChordRing(survey)
+  const allIds = sortIdsAscending(run.end.addresses as readonly DhtId[])
   const work = [...measureChordFingers(survey), ...measureChordJoins(survey)]
   // A broken ring explains the work that is stuck in it. An intact ring is no news after a join.
   const isRingFirst =
     ring.isBad || (!work.some(({ isBad }) => isBad) && survey.lastChange?.index !== survey.joins[0]?.index)
   const { results, costs } = measureDhtRequests(run, rules, [
     ...(isRingFirst ? [ring, ...work] : [...work, ring]),
-    ...measureDhtKeyDamage(run),
+    ...measureDhtKeyDamage(run, (key) => findKeyOwner(key, allIds)),
     measureMisplacedChordKeys(survey),
   ])
   const values: DhtValue[] = [
@@ -111,15 +113,16 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
     ...measureDhtReplicas(run, run.scenario.config.replicas),
     measureOutdatedChordPointers(survey),
     ...survey.joins.flatMap((join) => measureDhtJoinTime<ChordState>(run, join, ({ successor }) => successor !== null)),
-    // The ring's own value tells a violation that has lasted until the end.
+    // After a change, the ring's own value tells lasting damage, and a passing violation stays in the table.
     ...invariants.map((invariant) => ({
       ...invariant,
-      explain: invariant.isBad
-        ? () => ({
-            kind: 'invariant',
-            outcome: `The ${invariant.label.replace('Invariant', 'invariant')} was violated during the run`,
-          })
-        : undefined,
+      explain:
+        invariant.isBad && run.changes.length === 0 && run.originalScenario === undefined
+          ? () => ({
+              kind: 'invariant',
+              outcome: `The ${invariant.label.replace('Invariant', 'invariant')} was violated during the run`,
+            })
+          : undefined,
     })),
   ]
   return assignLastActionToRing(run, values)

@@ -39,21 +39,27 @@ function measureJoin(survey: ChordRunSurvey, join: Step, isReachable: boolean): 
       ? `Node ${successor} cannot reply, so stabilize() fails.`
       : 'No live node has it as its successor.'
   const notJoined = {
-    reading: textReading('Not joined'),
+    reading: textReading('Still joining'),
     isBad: true,
     note: { title: `Node ${id} has not joined`, text },
   }
-  if (successor === null && run.end.status(id) !== 'stopped')
+  const outcome = `Node ${id} has not finished joining`
+  if (!states.has(id)) {
+    const reading = textReading(run.end.status(id) === 'crashed' ? 'Down' : 'Has left')
+    return unfinished.has(id)
+      ? {
+          reading,
+          namesItsCause: true,
+          explain: () => ({ kind: 'joinAbandoned', outcome: `Node ${id} is gone before it has finished joining` }),
+        }
+      : { reading, isDetail: true, evidence: [] }
+  }
+  if (successor === null)
     return {
       ...notJoined,
-      reading: textReading('Has found no successor'),
+      reading: textReading('Has no successor'),
       explain: (causes) => explainFailedDhtJoin(run, rules, join, causes),
     }
-  const outcome = `Node ${id} has not finished joining`
-  if (!states.has(id))
-    return unfinished.has(id) && successor !== null
-      ? { reading: textReading('Gone before it joined'), explain: () => ({ kind: 'joinAbandoned', outcome }) }
-      : { reading: textReading('Joined'), isDetail: true, evidence: [] }
   if (unfinished.has(id))
     return { ...notJoined, explain: () => ({ kind: 'nodeSkipped', outcome, ...explainSkippedChordNode(survey, id) }) }
   // The ring's own value explains this state.

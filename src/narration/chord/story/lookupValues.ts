@@ -118,7 +118,7 @@ export function measureChordSuccessRate({ scenario, builtIn, end }: FinishedChor
   return [
     {
       id: 'successRate',
-      label: 'Lookups that would reach the owner',
+      label: 'Successful lookups',
       reading: textReading(share),
       isDetail: !hasMassFailure,
       explain([cause, ...others]) {

@@ -35,7 +35,7 @@ export function measureChordRing(survey: ChordRunSurvey): DhtValue {
     // The finger table would take the place of the pointers.
     explain: () => ({ ...explain(), show: { fingers: false } }),
   })
-  if (members.length === 0) return describe('No live node', run.end.addresses.length > 0, () => NO_RING)
+  if (members.length === 0) return describe('None', run.end.addresses.length > 0, () => NO_RING)
 
   if (gaps.length > 0) {
     const endOf = (id: DhtId) => {
@@ -53,7 +53,7 @@ export function measureChordRing(survey: ChordRunSurvey): DhtValue {
       outcome: `The ring is broken: ${formatNodes(gaps)} ${gaps.length === 1 ? 'has' : 'have'} no live successor`,
       ...explainChordGaps(survey, gaps),
     })
-    return { ...describe(`Broken${where}`, true, explain), evidence, note }
+    return { ...describe(`Broken${where}`, true, explain), fullText: gaps.join(), evidence, note }
   }
 
   if (cycles.length > 1)
@@ -81,7 +81,7 @@ export function measureChordRing(survey: ChordRunSurvey): DhtValue {
 
   const bypassing = ring.filter((id) => states.get(id)?.successor !== best.get(id))
   if (bypassing.length > 0)
-    return describe('Closed only through successor lists', false, () => {
+    return describe('Kept by successor lists', false, () => {
       const id = bypassing[0] as DhtId
       return {
         kind: 'ringSurvives',
@@ -102,7 +102,7 @@ export function measureChordRing(survey: ChordRunSurvey): DhtValue {
       outcome: `Node ${ring[unaware]} lacks its correct predecessor`,
       ...explainMissingChordNotify(survey, ring.at(unaware - 1) as DhtId, ring[unaware] as DhtId),
     }))
-  return describe('Closed', false, () => explainClosedRing(survey))
+  return describe('Intact', false, () => explainClosedRing(survey))
 }
 
 function describeSplit({ run, members, best }: ChordRunSurvey): Pick<ValueExplanation, 'mechanisms' | 'detail'> {

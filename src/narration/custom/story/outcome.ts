@@ -131,8 +131,8 @@ function measureEnding(run: FinishedCustomRun): CustomValue {
   const { isIdle } = readCustomRunHistory(run)
   return {
     id: 'ending',
-    label: 'At the end',
-    reading: textReading(isIdle ? 'Nothing pending' : 'Still running'),
+    label: 'Pending messages or timers',
+    reading: textReading(isIdle ? 'None' : 'Some'),
     explain() {
       const [limit] = explainWhichLimitEndedRun(run.end, run.scenario)
       if (limit) {

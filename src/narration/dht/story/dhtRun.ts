@@ -20,6 +20,8 @@ export type DhtValue = StoryValue<FinishedDhtRun>
 export interface DhtGuarantee {
   /** The field of the configuration. */
   readonly setting: string
+  /** False if the run has nothing that the setting protects, or too few nodes for the setting. */
+  readonly applies: boolean
   /** Such as "break the ring", and the kind of node failures that it takes, such as "adjacent". */
   readonly failure: string
   readonly kindOfCrashes: string

@@ -14,20 +14,22 @@ const readSetting = (config: unknown, { setting }: DhtGuarantee) =>
   (config as Record<string, number> | undefined)?.[setting] ?? 0
 
 export const measureDhtGuarantees = ({ scenario }: FinishedDhtRun, { guarantees }: DhtStoryRules): DhtValue[] =>
-  guarantees.map((guarantee) => {
-    const { setting, failure, kindOfCrashes } = guarantee
-    const count = readSetting(scenario.config, guarantee)
-    return {
-      id: `guarantee:${setting}`,
-      label: `Node failures that can ${failure}`,
-      reading: countReading(count),
-      isDetail: true,
-      explain: (causes) => ({
-        kind: 'guarantee',
-        outcome: `To ${failure}, it now takes ${count === 1 ? 'only 1 node failure' : `${count} ${kindOfCrashes} node failures`}${formatInsteadOf(causes)}`,
-      }),
-    }
-  })
+  guarantees
+    .filter(({ applies }) => applies)
+    .map((guarantee) => {
+      const { setting, failure, kindOfCrashes } = guarantee
+      const count = readSetting(scenario.config, guarantee)
+      return {
+        id: `guarantee:${setting}`,
+        label: `Failures needed to ${failure}`,
+        reading: countReading(count),
+        isDetail: true,
+        explain: (causes) => ({
+          kind: 'guarantee',
+          outcome: `To ${failure}, it now takes ${count === 1 ? 'only 1 node failure' : `${count} ${kindOfCrashes} node failures`}${formatInsteadOf(causes)}`,
+        }),
+      }
+    })
 
 /** Suggests the crashes that a setting no longer tolerates since the user lowered it. */
 export const suggestDhtRisk = (
@@ -51,6 +53,7 @@ export function suggestDhtCrashes(question: string, measure: string, ids: readon
 
 export const createReplicaGuarantee = ({ end }: FinishedDhtRun, setting: string): DhtGuarantee => ({
   setting,
+  applies: mapDhtKeysToHolders(end).size > 0,
   failure: 'make a key unreadable',
   kindOfCrashes: 'simultaneous',
   provoke() {

@@ -1,6 +1,6 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import { appendToGroup, withoutItems } from '../../../engine/text/collections.ts'
+import { appendToGroup } from '../../../engine/text/collections.ts'
 import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { type DhtId, sortIdsAscending } from '../../../protocols/dht/identifiers.ts'
 import { liveDhtNodes } from '../../../protocols/dht/liveNodes.ts'
@@ -53,24 +53,18 @@ export function mapDhtKeysToStoreSteps({ recording }: FinishedDhtRun): Map<DhtId
 function findUnreadableDhtKeys(
   run: FinishedDhtRun,
   holders: ReadonlyMap<DhtId, readonly DhtId[]>,
+  rangeOf: (key: DhtId) => unknown,
 ): DhtId[] | undefined {
-  const tryReads = (keys: DhtId[] | undefined, listReaders: (key: DhtId) => readonly DhtId[]) => {
-    const reads = keys?.flatMap((key) => listReaders(key).map((from) => ({ do: 'get', from, key })))
-    const found = reads && run.tryActions(reads)?.flatMap((read) => (read ? toCheckedDhtLookup(read) : []))
-    return (
-      found &&
-      keys &&
-      withoutItems(
-        keys,
-        found.flatMap(({ key, value }) => (value === null ? [] : key)),
-      )
-    )
+  const tryReads = (groups: DhtId[][] | undefined, listReaders: (key: DhtId) => readonly DhtId[]) => {
+    const reads = groups?.flatMap(([key = 0]) => listReaders(key).map((from) => ({ do: 'get', from, key })))
+    const results = reads && run.tryActions(reads)?.flatMap((read) => (read ? toCheckedDhtLookup(read) : []))
+    const found = new Set(results?.flatMap(({ key, value }) => (value === null ? [] : key)))
+    return results && groups?.filter(([key = 0]) => !found.has(key))
   }
+  const groups = [...Map.groupBy(holders.keys(), (key) => `${rangeOf(key)} ${holders.get(key)}`).values()]
   const live = liveDhtNodes(run.end)
-  return tryReads(
-    tryReads([...holders.keys()], (key) => holders.get(key)?.slice(0, 1) ?? []),
-    () => live,
-  )
+  const doubtful = tryReads(groups, (key) => holders.get(key)?.slice(0, 1) ?? [])
+  return tryReads(doubtful, () => live)?.flat()
 }
 
 function measureLostDhtKeys(run: FinishedDhtRun, stored: ReadonlyMap<DhtId, unknown>): DhtValue {
@@ -105,15 +99,19 @@ function measureLostDhtKeys(run: FinishedDhtRun, stored: ReadonlyMap<DhtId, unkn
   }
 }
 
-/** Measures the keys that no node stores anymore, and the stored keys that no node can read. */
-export function measureDhtKeyDamage(run: FinishedDhtRun): DhtValue[] {
+/**
+ * Measures the keys that no node stores anymore, and the stored keys that no node can read.
+ *
+ * @param rangeOf gives the same result for keys whose reads take the same paths, so that one read stands for them all.
+ */
+export function measureDhtKeyDamage(run: FinishedDhtRun, rangeOf: (key: DhtId) => unknown = (key) => key): DhtValue[] {
   const stored = mapDhtKeysToHolders(run.end)
   const liveHolders = [...stored].map(([key, ids]) => [key, ids.filter((id) => isNodeUp(run.end, id))] as const)
   const withoutReplica = findUnavailableDhtKeys(run.end).keys
-  const unreachable = findUnreadableDhtKeys(run, new Map(liveHolders.filter(([, ids]) => ids.length > 0)))
+  const unreachable = findUnreadableDhtKeys(run, new Map(liveHolders.filter(([, ids]) => ids.length > 0)), rangeOf)
   const keys = [...withoutReplica, ...(unreachable ?? [])]
   const lost = measureLostDhtKeys(run, stored)
-  const value = { id: 'unavailableKeys', label: 'Keys that no node can read', about: 'data' } as const
+  const value = { id: 'unavailableKeys', label: 'Unreadable keys', about: 'data' } as const
   if (keys.length === 0 && unreachable === undefined)
     return [lost, { ...value, reading: textReading('Too many keys to check'), isDetail: true }]
   const isOnlyOnDeadNodes = keys.length === withoutReplica.length
@@ -128,7 +126,7 @@ export function measureDhtKeyDamage(run: FinishedDhtRun): DhtValue[] {
     lost,
     {
       ...value,
-      reading: countReading(keys.length),
+      reading: unreachable ? countReading(keys.length) : textReading(`At least ${keys.length}`),
       isBad: keys.length > 0,
       isDetail: stored.size === 0,
       evidence: sortIdsAscending(new Set(keys.flatMap((key) => stored.get(key) ?? []))),

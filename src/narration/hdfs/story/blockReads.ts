@@ -1,9 +1,10 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { namesOfItems } from '../../../engine/text/collections.ts'
+import { groupMembershipsOfNodes } from '../../../engine/network/partition.ts'
+import { indexItemsBy, namesOfItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
-import { MAPREDUCE_CLIENT } from '../../../protocols/mapreduce/state.ts'
-import type { BlockWithLiveReplicas, FinishedHdfsRun } from './hdfsRun.ts'
+import { MAPREDUCE_CLIENT, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { type BlockWithLiveReplicas, type FinishedHdfsRun, isHdfsNodeLive } from './hdfsRun.ts'
 
 type Blocks = readonly BlockWithLiveReplicas[]
 
@@ -28,7 +29,12 @@ function tryReads(run: FinishedHdfsRun, groups: readonly Blocks[], readers: read
  */
 export function findUnreadableBlocks(run: FinishedHdfsRun, blocks: Blocks): Blocks {
   const stored = blocks.filter(({ bytes }) => bytes > 0)
+  const { end } = run
+  if (!isNodeUp(end, NAMENODE)) return stored
   const groups = [...Map.groupBy(stored, ({ replicas }) => replicas.join()).values()]
-  const machines = namesOfItems(mapReduceClusterOf(run.end).workers)
-  return tryReads(run, tryReads(run, groups, [MAPREDUCE_CLIENT]), machines).flat()
+  // Machines on the same side of a partition can read the same blocks.
+  const machines = namesOfItems(mapReduceClusterOf(end).workers).filter((name) => isHdfsNodeLive(end, name))
+  const sideOf = (name: string) =>
+    end.networkPartition && groupMembershipsOfNodes(end.networkPartition).get(name)?.join()
+  return tryReads(run, tryReads(run, groups, [MAPREDUCE_CLIENT]), [...indexItemsBy(machines, sideOf).values()]).flat()
 }

@@ -5,9 +5,15 @@ import { countReading } from '../../story/outcome.ts'
 import { listHdfsFileRequests } from './fileRequests.ts'
 import { type FinishedHdfsRun, type HdfsValue, listBlocksByLiveReplicas } from './hdfsRun.ts'
 import { measureLastClusterChange } from './lastChange.ts'
-import { measureHdfsBalancer, measureHdfsRepair, measureMovesByTarget } from './maintenanceOutcomes.ts'
+import {
+  measureHdfsBalancer,
+  measureHdfsRepair,
+  measureMovesByTarget,
+  measureSurplusReplicas,
+} from './maintenanceOutcomes.ts'
 import { measureDuplicateRecords, measureHdfsRequests } from './requestOutcomes.ts'
 import {
+  countBlocks,
   measureBlockOutage,
   measureFewestReplicas,
   measureNamenodeAccess,
@@ -67,9 +73,11 @@ export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly Hd
     ...(hasFailedMove ? [] : balancer),
     measureUnderReplication(run, blocks),
     ...measureHdfsRepair(run),
+    measureSurplusReplicas(run),
     ...(isNamenodeFirst ? [] : [namenode]),
     // A file that was not deleted matters less than missing replicas.
     ...ofRequests.filter(isDeletion),
+    { ...countBlocks(blocks), request: requests.findLast(({ command }) => command.do === 'write')?.actionIndex },
     measureRackTolerance(run, blocks),
     ...measureMovesByTarget(run, balancer[0]?.request),
     ...measureLastClusterChange(run),

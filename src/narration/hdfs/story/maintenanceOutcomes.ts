@@ -3,7 +3,7 @@
 import { groups } from 'd3-array'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
-import { distinctItems, filterByKind } from '../../../engine/text/collections.ts'
+import { distinctItems, filterByKind, idsOfItems, withoutItems } from '../../../engine/text/collections.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { BalancerRun } from '../../../protocols/hdfs/state.ts'
@@ -20,6 +20,7 @@ import {
   type FinishedHdfsRun,
   type HdfsCause,
   type HdfsValue,
+  listBlocksByLiveReplicas,
   listHdfsMessages,
 } from './hdfsRun.ts'
 
@@ -134,6 +135,32 @@ export function measureHdfsRepair(run: FinishedHdfsRun): HdfsValue[] {
   ] as const
   const explain = (causes: readonly HdfsCause[]) => describeUnconfirmedCopy(run, false, causes)
   return [copies, measureDuration('repairTime', names, Math.max(...durations_us), explain)]
+}
+
+/** Counts the replicas of existing files that the namenode has discarded, without those that the balancer has moved. */
+export function measureSurplusReplicas(run: FinishedHdfsRun): HdfsValue {
+  const moves = mapReduceClusterOf(run.end).namenode.balancing?.moves ?? []
+  const blocks = new Set(
+    withoutItems(
+      idsOfItems(listBlocksByLiveReplicas(run.end)),
+      moves.map(({ block }) => block),
+    ),
+  )
+  const { length } = distinctItems(
+    listHdfsMessages(run.recording.messages, 'discard').flatMap(({ to, message, lost }) =>
+      message.blocks.flatMap((block) => (blocks.has(block) && !lost ? `${block} ${to}` : [])),
+    ),
+  )
+  return {
+    id: 'surplusReplicas',
+    label: 'Surplus replicas deleted',
+    reading: countReading(length),
+    isDetail: true,
+    explain: (causes) => ({
+      kind: 'surplusDeleted',
+      outcome: `HDFS deletes ${formatCount(length, 'surplus replica')}${formatInsteadOf(causes)}`,
+    }),
+  }
 }
 
 /** A move that fails in the step of its confirmation has kept its source replica. */

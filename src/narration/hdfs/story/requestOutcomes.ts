@@ -58,7 +58,7 @@ function explainFailure(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
     : say`the replies of ${datanodesInSentence(silent)} did not arrive in time, and ${formatHdfsFailure(why)}`
 }
 
-function explainSuccess(run: FinishedHdfsRun, request: HdfsFileRequest): Sentence {
+function explainSuccess(run: FinishedHdfsRun, request: HdfsFileRequest): Sentence | undefined {
   const { command, node, lastStep } = request
   const { bytes = 0, offset = 0, being_written } = resultOf(request)
   const received = listMessagesOfRequest(run, request).filter(({ lost, endStep }) => !lost && endStep <= lastStep)
@@ -79,6 +79,8 @@ function explainSuccess(run: FinishedHdfsRun, request: HdfsFileRequest): Sentenc
     return say`the file ${being_written ? 'was still being written' : 'ends before the requested range does'}`
   const replies = listHdfsMessages(received, 'data').filter(({ message }) => message.data !== null)
   const sources = distinctItems(replies.map(({ from }) => String(from)))
+  // A reader on a datanode's machine gets some blocks from its own disk, without a message.
+  if (node !== MAPREDUCE_CLIENT && sources.length > 0) return undefined
   return say`the namenode gave the locations, and ${nodeAsSentenceObject(node)} read ${sources.length > 0 ? say`directly from ${datanodesInSentence(sources)}` : 'from its own disk'}`
 }
 
@@ -145,6 +147,8 @@ function measureRequest(
     const isShown = isHidden && (isByUser || !hasSucceeded || lostMessage !== undefined)
     return { lostMessage, moment: isShown ? { step: lastStep, subject } : undefined }
   }
+  // After a lesson's appends, the size of the file depends on which retry happens to store a record twice.
+  const isSizeByChance = hasSucceeded && run.builtIn !== undefined && all.some((other) => other.command.do === 'append')
   const result: HdfsValue = {
     id: `${command.do}:${run.idOfAction(actionIndex)}`,
     label: capitalize(name),
@@ -152,7 +156,7 @@ function measureRequest(
     isBad: !hasSucceeded,
     isDetail: request !== all.at(-1),
     request: actionIndex,
-    about: 'request',
+    about: isSizeByChance ? undefined : 'request',
     settledStep: lastStep,
     explain: (causes) => ({
       ...present(causes),
@@ -210,6 +214,7 @@ export function measureDuplicateRecords(run: FinishedHdfsRun, requests: readonly
     reading: textReading(formatTruncatedList(records.map((record) => `rec ${record}`)) || 'None'),
     isDetail: true,
     isNotable: records.length > 0,
+    about: records.length > 0 ? 'request' : undefined,
     explain: () => ({
       kind: records.length > 0 ? 'duplicateRecord' : 'noDuplicateRecord',
       outcome: `${subject} stored more than once`,

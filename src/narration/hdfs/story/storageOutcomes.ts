@@ -65,7 +65,7 @@ export function measureUnreadableBlocks(run: FinishedHdfsRun, blocks: Blocks): H
   const unreadable = findUnreadableBlocks(run, blocks)
   return {
     id: 'unavailableBlocks',
-    label: 'Blocks that no node can read',
+    label: 'Unreadable blocks',
     about: 'data',
     reading: countReading(unreadable.length),
     isBad: unreadable.length > 0,
@@ -160,7 +160,7 @@ function describeFullReplication({ scenario }: FinishedHdfsRun, blocks: Blocks):
 
 export function measureFewestReplicas(run: FinishedHdfsRun, blocks: Blocks): HdfsValue {
   const { replication } = run.scenario.config
-  const value = { id: 'fewestReplicas', label: 'Fewest live replicas of a block' }
+  const value = { id: 'fewestReplicas', label: 'Fewest live replicas now' }
   if (blocks[0] === undefined) return { ...value, reading: textReading('No blocks') }
   const { live, replicas } = blocks[0]
   const isNotable = replication !== (run.originalScenario ?? run.scenario).config.replication
@@ -177,6 +177,17 @@ export function measureFewestReplicas(run: FinishedHdfsRun, blocks: Blocks): Hdf
     ...(isNotable && live.length >= replication && { explain }),
   }
 }
+
+export const countBlocks = (blocks: Blocks): HdfsValue => ({
+  id: 'blocks',
+  label: 'Blocks',
+  reading: countReading(blocks.length),
+  isDetail: true,
+  explain: (causes) => ({
+    kind: 'blocksStored',
+    outcome: `HDFS stores ${formatCount(blocks.length, 'block')}${formatInsteadOf(causes)}`,
+  }),
+})
 
 export function measureRackTolerance({ end }: FinishedHdfsRun, blocks: Blocks): HdfsValue {
   const { datanodes } = mapReduceClusterOf(end).namenode

@@ -45,7 +45,10 @@ export function explainFailureOfJob(run: FinishedJobRun, failure: JobFailure, ca
     return describeSymptom(run, rootCauseOfFailure(cause), job?.why ? MAPREDUCE_MASTER : MAPREDUCE_CLIENT, causes)
   const { worker = '' } = wasted.findLast(({ task, why }) => task.id === cause.task && why) ?? {}
   const { detail = [], lostMessage } = describeSymptom(run, rootCauseOfFailure(cause), worker, causes)
-  return { detail: say`${formatMapReduceTask(cause.task)} failed ${cause.times} times: ${detail}`, lostMessage }
+  return {
+    detail: say`${formatMapReduceTask(cause.task)} failed ${cause.times} times. In the last attempt, ${detail}`,
+    lostMessage,
+  }
 }
 
 /** @param observer the node that has reported the failure. */

@@ -46,7 +46,7 @@ export function measureOutcomeOfJob(run: FinishedJobRun): StoryValue<FinishedJob
     measureTime(run),
     {
       id: 'mapTasksDone',
-      label: 'Map tasks done',
+      label: 'Map tasks reported done',
       reading: countReading(mapsDone, maps || undefined),
       isBad: status.isBad && mapsDone < maps,
     },
@@ -153,11 +153,11 @@ function explainSuccess(run: FinishedJobRun, causes: readonly Cause<FinishedJobR
 function measureTime(run: FinishedJobRun): JobValue {
   const { isDone } = summarizeJobRun(run)
   const end = isDone ? findJobEnd(run) : findFailureOfJob(run)
-  const value = { id: 'jobTime', label: 'Time of the job', settledStep: end?.index }
-  if (end === undefined) return { ...value, reading: textReading('Never ends') }
+  const value = { id: 'jobTime', label: 'The job ends after', settledStep: end?.index }
+  if (end === undefined) return { ...value, reading: textReading('Never') }
   const time = formatOutcomeTime(end.time_us)
   // The time at which a job has failed is no number to compare with.
-  if (!isDone) return { ...value, reading: textReading(`Fails after ${time}`) }
+  if (!isDone) return { ...value, reading: textReading(`${time}, as a failure`) }
   return {
     ...value,
     reading: timeReading(end.time_us),

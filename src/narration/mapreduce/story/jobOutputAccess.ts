@@ -41,7 +41,7 @@ export function measureOutputOfJob(run: FinishedJobRun): JobValue[] {
         : `Output file ${unreadable[0]}`
   const readable: JobValue = {
     id: 'outputReadable',
-    label: 'Output files that no node can read',
+    label: 'Unreadable output files',
     about: 'data',
     reading: countReading(unreadable.length),
     isBad: unreadable.length > 0,
@@ -71,7 +71,7 @@ export function measureOutputOfJob(run: FinishedJobRun): JobValue[] {
   })
   const replicas: JobValue = {
     id: 'outputReplicas',
-    label: 'Fewest live replicas of an output block',
+    label: 'Fewest output replicas',
     reading: countReading(live.length),
     isDetail: true,
     explain: explainReplicas,

@@ -33,7 +33,7 @@ export function measureUnreportedMesosTasks(run: FinishedMesosRun): MesosValue {
   const names = tasks.length > 1 ? `${tasks.length} tasks have` : `${tasks[0]?.label} has`
   return {
     id: 'unreported',
-    label: 'Finished tasks that their framework does not know of',
+    label: 'Finished tasks not reported',
     about: 'stuckWork',
     reading: countReading(tasks.length),
     isBad: tasks.length > 0,

@@ -1,6 +1,6 @@
 import { group, max, mean, sort } from 'd3-array'
 import { distinctItems, findByKind } from '../../../engine/text/collections.ts'
-import { formatCount, formatOrdinal, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
+import { formatOrdinal, LIST_WITHOUT_SERIAL_COMMA } from '../../../engine/text/plural.ts'
 import { isMesosLeaderUp, leadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
@@ -63,7 +63,10 @@ export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readon
   const allStarted = started('started', 'Tasks started', tasks, 'The agents start')
   const jobs = [...group(tasks, ({ framework, job }) => (job === null ? framework : `${framework}’s ${job}`))]
   const failures = [...invariants, measureStuckMesosTasks(run), measureUnreportedMesosTasks(run)]
-  const dead = Object.values(leadingMasterState(run.end).agents).filter(({ state }) => state === 'lost')
+  const dead = Object.entries(leadingMasterState(run.end).agents).flatMap(([name, { state }]) =>
+    state === 'lost' ? name : [],
+  )
+  const allFinished = tasks.length > 0 && tasks.every(({ hasFinished }) => hasFinished)
   const values: MesosValue[] = [
     ...failures.filter(({ isBad }) => isBad),
     ...requests.map(({ index, added }, i) => {
@@ -106,7 +109,7 @@ export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readon
       ...(dead.length > 0 && {
         explain: () => ({
           kind: 'deadAgents',
-          outcome: `The master counts ${formatCount(dead.length, 'agent')} as dead`,
+          outcome: `${allFinished ? 'All tasks have finished, and the' : 'The'} master has marked ${formatTruncatedNameList(dead)} dead`,
         }),
       }),
     },
@@ -123,7 +126,11 @@ function withView(run: FinishedMesosRun, value: MesosValue): MesosValue {
       ...(explanation.mechanisms?.[0]?.says ?? (causes.length > 0 ? [] : (explanation.detail ?? []))),
     ]
     const nodes = distinctItems(parts.flatMap((part) => (typeof part === 'object' && 'node' in part ? part.node : [])))
-    return { ...explanation, subjects: { nodes }, ...chooseMesosOutcomeView(run, value.isBad === true) }
+    return {
+      ...explanation,
+      subjects: { nodes },
+      ...chooseMesosOutcomeView(run, value.isBad === true, explanation.kind === 'finishTime'),
+    }
   }
   return value.explain ? { ...value, explain } : value
 }

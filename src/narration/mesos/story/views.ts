@@ -15,17 +15,22 @@ import {
 /** Long enough for the master to notice an early crash. */
 export const CONTINUED_MESOS_RUN_ms = 110_000
 
-export function chooseMesosOutcomeView(run: FinishedMesosRun, isFailure: boolean): Pick<StoryStep, 'show'> {
-  if (isAboutSchedule(run, isFailure)) return { show: { schedule: true } }
+export function chooseMesosOutcomeView(
+  run: FinishedMesosRun,
+  isFailure: boolean,
+  isAboutTime: boolean,
+): Pick<StoryStep, 'show'> {
+  if (isAboutSchedule(run, isFailure, isAboutTime)) return { show: { schedule: true } }
   const hasWaitingTasks = listMesosTaskHistories(run).some(({ execution }) => execution === undefined)
   return hasWaitingTasks && !isFailure ? keepShareDiagram(run) : {}
 }
 
 /** Once all tasks have finished, the cluster is empty, and only the schedule shows the effect of a change. */
-function isAboutSchedule(run: FinishedMesosRun, isFailure: boolean): boolean {
+function isAboutSchedule(run: FinishedMesosRun, isFailure: boolean, isAboutTime: boolean): boolean {
   if (run.changes.length > 0 && (run.scenario.until_ms ?? 0) >= CONTINUED_MESOS_RUN_ms) return true
   const finish_us = findMesosFinishTime(listMesosTaskHistories(run))
   if (finish_us === undefined || run.original === undefined || isFailure) return false
+  if (isAboutTime && run.changes.some(({ step }) => step.time_us < finish_us)) return true
   // A long wait after the last task, for an idle agent that has crashed, would fill the chart.
   if (run.end.now_us > 2 * finish_us) return false
   // With one agent, other settings are about the shares, which have their own diagram.

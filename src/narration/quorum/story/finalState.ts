@@ -1,5 +1,6 @@
 // Describes what the replicas store at the end of a run.
 
+import { least } from 'd3-array'
 import type { UserOperation } from '../../../engine/kernel/world.ts'
 import { indexItemsBy } from '../../../engine/text/collections.ts'
 import {
@@ -54,6 +55,12 @@ export function inspectLatestKey(run: FinishedQuorumRun): FinalKeyState {
   const [key = 'x'] = Object.keys(config.placement ?? {})
   const unused = { key, replicas: createReplicaPlacement(config)(key), newest: null, outdated: [], written: undefined }
   return keys.findLast(({ outdated }) => outdated.length > 0) ?? keys.at(-1) ?? unused
+}
+
+/** Returns the key with the fewest replicas that a client can reach. Among equal keys, the latest key is preferred. */
+export function inspectWeakestKey(run: FinishedQuorumRun, isReachable: (replica: string) => boolean): FinalKeyState {
+  const latest = inspectLatestKey(run)
+  return least([latest, ...inspectKeys(run)], ({ replicas }) => replicas.filter(isReachable).length) ?? latest
 }
 
 /** Returns the step in which a repair has made the replicas agree, if there is one. */

@@ -59,7 +59,12 @@ export function explainQuorumOperation(
     const hasCrashed = steps.some(
       ({ node, statusAfter, index }) => node === operation.node && statusAfter === 'crashed' && index > invokedStep,
     )
-    const neverReturns = { kind: 'neverReturns', outcome: `${subject} never returns`, isBad: true }
+    const acks = run.recording.messages.filter(
+      (sent) => quorumMessageOf(sent).kind === 'ack' && quorumMessageOf(sent).operation === operation.id,
+    )
+    const stored = isPutRequest(operation) ? distinctItems(acks.map(({ from }) => from)).length : 0
+    const effect = stored > 0 ? `is stored on ${formatCount(stored, 'replica')} but ` : ''
+    const neverReturns = { kind: 'neverReturns', outcome: `${subject} ${effect}never returns`, isBad: true }
     return hasCrashed
       ? { ...neverReturns, cause: say`${clientInSentence(operation.node)} crashed while waiting`, mechanism: [] }
       : { ...neverReturns, cause: say`the run ends first` }

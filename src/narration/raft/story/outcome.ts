@@ -94,7 +94,8 @@ function measureLogs(run: FinishedRaftRun): { caughtUp: RaftValue[]; others: Raf
   const { end } = run
   const values: ReturnType<typeof measureLogs> = { caughtUp: [], others: [] }
   const [, reference] = findRaftLeader(end) ?? []
-  if (reference === undefined) return values
+  // After a violation, the leader's log may lack committed entries itself.
+  if (reference === undefined || findRaftViolation(run)) return values
   const { members } = latestMembershipKnownToServer(end, reference)
   const { commitIndex } = reference
   for (const [name, server] of raftServersOf(end).filter(([one]) => members.includes(one))) {
@@ -105,7 +106,7 @@ function measureLogs(run: FinishedRaftRun): { caughtUp: RaftValue[]; others: Raf
     values[mechanism ? 'caughtUp' : 'others'].push({
       id: `log:${name}`,
       label: `Log of ${name}`,
-      reading: textReading(isComplete ? 'Up to date' : 'Behind'),
+      reading: textReading(isComplete ? 'Has all committed entries' : 'Lacks a committed entry'),
       isDetail: true,
       explain: () => ({
         kind: isComplete ? 'logComplete' : 'logBehind',

@@ -1,4 +1,5 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { fieldsOf } from '../../../engine/text/fields.ts'
 import {
   findRaftLeader,
   hasLiveRaftNodeWithFrozenTimers,
@@ -6,6 +7,8 @@ import {
   serversConnectedToMajority,
 } from '../../../protocols/raft/cluster.ts'
 import type { RaftConfig } from '../../../protocols/raft/config.ts'
+import { nodeInSentence, say } from '../../sentence.ts'
+import { nodeNounPhrase } from '../../stepSentence.ts'
 import type { LabStory, SuggestedChange } from '../../story/labStory.ts'
 import type { FinishedRaftRun } from './history.ts'
 import { chooseRaftKeySteps } from './keySteps.ts'
@@ -17,6 +20,10 @@ import { findRaftViolation } from './violations.ts'
 export const raftStory: LabStory<FinishedRaftRun> = {
   keySteps: chooseRaftKeySteps,
   outcome: measureRaftOutcome,
+  nameNode: (node, world) =>
+    fieldsOf(world.state(node)).role === 'client' && String(node).length === 1
+      ? say`client ${nodeInSentence(node)}`
+      : nodeNounPhrase(node),
   suggest,
   secondsUntilConsequence,
 }

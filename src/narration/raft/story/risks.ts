@@ -33,7 +33,7 @@ export function measureRaftFaultTolerance(run: FinishedRaftRun): RaftValue | und
   const more = reached.length < members.length ? 'more ' : ''
   return {
     id: 'faultTolerance',
-    label: 'Crashes that the cluster still tolerates',
+    label: 'Crashes still tolerated',
     reading: countReading(spare),
     evidence: withoutItems(members, reached),
     explain: (causes) => ({

@@ -88,3 +88,31 @@ test('a changed task is named with the one resource that has changed', () => {
   expect(changed.conclusion).toContain('because of the setting “5 CPUs for task H1”')
   expect(tableOf(changed).columns.map(({ title }) => title)).toEqual(['With 2 CPUs for task H1'])
 })
+
+const concludeOwn = async (lab, config, actions) =>
+  (await explain(JSON.stringify({ schema: 'clusterscope/1', lab, title: 'Own', config, actions }))).conclusion
+
+test('a key without a live replica is stated, although a later key is safe', async () => {
+  const nodes = ['N1', 'N2', 'N3', 'N4', 'N5', 'N6']
+  const config = { nodes, n: 3, w: 2, r: 2, placement: { a: nodes.slice(0, 3), b: nodes.slice(3) } }
+  const writes = ['a', 'b'].map((key) => ({ do: 'put', client: 'writer', key, value: '1' }))
+  const crashes = nodes.slice(0, 3).map((node) => ({ do: 'crash', node }))
+  expect(await concludeOwn('quorum', config, [...writes, ...crashes])).toContain(
+    'a new read of key a by the writer would fail',
+  )
+})
+
+test('a partition before the first request does not cut off a client that does not exist', async () => {
+  const partition = { do: 'partition', groups: [['N1', 'N2'], ['N3']] }
+  expect(await concludeOwn('quorum', { nodes: ['N1', 'N2', 'N3'], n: 3, w: 2, r: 2 }, [partition])).not.toContain(
+    'would fail',
+  )
+})
+
+test('no block of a large cluster can be read without the namenode', { tags: ['slow'] }, async () => {
+  const actions = [
+    { do: 'write', file: 'big', bytes: 60_000 },
+    { do: 'crash', node: 'namenode' },
+  ]
+  expect(await concludeOwn('mapreduce', { workers: 60, block_bytes: 1000 }, actions)).toContain('No file can be read')
+})

@@ -23,7 +23,7 @@ test('a crash of the only successor breaks the ring and the join', () => {
   expect(changed.conclusion).toBe(
     'Keys 46, 48, 53 and 55 have no live replica and cannot be read, because node 58 crashed. Node 50 has not finished joining. The ring is broken: nodes 44 and 50 have no live successor.',
   )
-  expect(['ring', 'join:50', 'unavailableKeys'].map(changed.reading)).toEqual(['Broken', 'Not joined', '4'])
+  expect(['ring', 'join:50', 'unavailableKeys'].map(changed.reading)).toEqual(['Broken', 'Still joining', '4'])
   expect(changed.suggestion.label).toBe('Recover node 58')
 })
 
@@ -240,7 +240,7 @@ test('every crash and loss in join(50) is named as the cause of the outcome', { 
     ]
     for (const fault of faults) {
       const changed = changeLesson('chord-join-50', { actions: [{ ...fault, at_step }] })
-      expect(changed.conclusion).toMatch(/, because (node \d+ crashed|the message .* was lost)\./)
+      expect(changed.conclusion).toMatch(/^Node 50 is gone before it has finished joining\.$/)
       expect(findUnsupportedClaims(changed)).toEqual([])
     }
   }
@@ -253,14 +253,12 @@ test('a delayed join request takes longer, and is not called harmless', () => {
   )
 })
 
-test('a lost lookup that would have failed anyway is blamed on the crash too', () => {
+test('a lost lookup is not blamed on a crashed node that it never reached', () => {
   const actions = [
     { do: 'crash', node: 35, at_step: 1 },
     { do: 'drop', message: 2, at_step: 3 },
   ]
-  expect(changeLesson('chord-lookup-37', { actions }).conclusion).toMatch(
-    /because node 35 crashed and .*message .* was lost \(either alone is enough\)/,
-  )
+  expect(changeLesson('chord-lookup-37', { actions }).conclusion).toMatch(/because the message .* was lost\./)
 })
 
 const ADD_NODE_27 = { do: 'join', node: 27, via: 15, stabilize: true }
@@ -281,7 +279,7 @@ test('a join after a crash is not a cause of its own result', () => {
     /^Node 27 has joined, and key 24 moved from node 32 to node 27\. Stabilization has linked node 27 to nodes 20 and 32\. Keys 53 and 55 have no live replica and cannot be read, because node 58 crashed\.$/,
   )
   const ofJoin = causes.find(({ change }) => change === 'the join of node 27').differences
-  expect(ofJoin.map(({ measure }) => measure)).toEqual(['Lookups that would reach the owner'])
+  expect(ofJoin.map(({ measure }) => measure)).toEqual(['Successful lookups'])
 })
 
 test.each([

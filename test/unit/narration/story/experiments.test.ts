@@ -56,11 +56,11 @@ test('the table starts with the conclusion’s value and with the change that al
   })
 })
 
-test('crashes that are each enough are named together, and share a column', () => {
+test('of crashes that are each enough, the one that stopped a message is named, and they share a column', () => {
   const actions = ['master', 'namenode'].map((node, i) => ({ do: 'crash', node, at_step: 1 + i }))
   const changed = changeLesson('mapreduce-word-count', { actions })
-  expect(changed.conclusion).toContain('the master and the namenode crashed (either alone is enough)')
-  expect(tableOf(changed).columns[0].title).toBe('Without the crash of the master and the namenode')
+  expect(changed.conclusion).toContain('The job fails, because the namenode crashed.')
+  expect(tableOf(changed).columns[0].title).toBe('Without the crashes of the master and the namenode')
 })
 
 test('a changed setting’s column names the value that the setting had', () => {

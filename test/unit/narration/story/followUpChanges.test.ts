@@ -92,7 +92,7 @@ test('a node that has left and begins to join again has not joined yet', () => {
     { do: 'leave', node: 44 },
     { do: 'join', node: 44, via: 8 },
   ])
-  expect(changed.reading('join:44')).toBe('Not joined')
+  expect(changed.reading('join:44')).toBe('Still joining')
 })
 
 test('an iterative lookup that asks a node again after a timeout draws as many hops as it reports', () => {
@@ -139,7 +139,7 @@ test('a joining node whose successor leaves does not break the ring, and joins a
   const leave = { do: 'leave', node: 58, at_step: 7 }
   const left = changeLesson('chord-join-50', { actions: [leave] })
   expect(left.conclusion).toMatch(/Node 50 has not finished joining/)
-  expect(left.reading('ring')).toBe('Closed')
+  expect(left.reading('ring')).toBe('Intact')
   const rejoined = actAtEnd('chord-join-50', left.suggestion.actions, [leave])
   expect(rejoined.conclusion).toMatch(
     /^Node 50 has joined, and keys 46 and 48 moved from node 4 to node 50, because all nodes ran stabilize\(\)\.$/,

@@ -17,7 +17,11 @@ describe('the conclusion of an HDFS run', () => {
   test.each([
     ['write', crash('w4', 17), /write of book.txt succeeds after.*w4 crashed. Node w3 waited 10.3 s for w4/],
     ['write', crash('namenode', 21), /write of book.txt fails, because the namenode crashed/],
-    ['write', crash('w1', 6), /^The write of book\.txt never starts, because node w1 crashed\.$/],
+    [
+      'write',
+      crash('w1', 6),
+      /^The write of book\.txt never starts, because node w1 crashed\. The read of book\.txt fails\.$/,
+    ],
     ['write', crash('w1', 17), /write of book.txt fails after 64 bytes, because node w1 crashed/],
     ['write', crash('client', 16), /^The read of book\.txt never starts, because the client crashed\.$/],
     ['silent', crash('w4', 57), /^Block blk_1 had no live replica for 24 s, because nodes w4, w1 and w3 crashed\.$/],
@@ -35,7 +39,7 @@ describe('the conclusion of an HDFS run', () => {
     [
       'append',
       crash('w2', 36),
-      /^The read of log\.txt returns 56 bytes instead of 72 bytes, because node w2 crashed\.$/,
+      /^The 2nd append to log\.txt succeeds after 62\.9 s instead of 1\.2 s, because node w2 crashed\. A new primary had to wait until the lease of w2 expired\.$/,
     ],
   ])('of %s with %j gives the outcome and the cause', { tags: ['slow'] }, (name, change, expected) => {
     const changed = changeLesson(`mapreduce-hdfs-${name}`, change)

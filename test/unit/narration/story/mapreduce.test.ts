@@ -138,7 +138,7 @@ test('a restarted job tells every crash and counts all attempts of its failed ru
 
 test('a job needs one of the two workers that hold a block', { tags: ['slow'] }, () => {
   expect(withRemedy([...crash('w1', 91).actions, ...crash('w2', 92).actions]).answer('job')).toMatch(
-    /^The job gives the correct output, because nodes w1 and w2 recovered \(either alone is enough\)\.$/,
+    /^The job gives the correct output, because nodes w1 and w2 recovered\.$/,
   )
 })
 

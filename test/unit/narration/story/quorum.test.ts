@@ -58,7 +58,7 @@ test.each([
   [
     'lost-copy',
     append({ do: 'wipe', node: 'N2' }),
-    /^The acknowledged write of value 1 is lost, because nodes N2 and N1 lost their disks and node N3 refused writes\.$/,
+    /^The acknowledged write of value 1 is lost, because nodes N2 and N1 lost their disks and node N3 refused writes\. As before, the first read returns NIL instead of 1\.$/,
   ],
 ])(
   'the conclusion of quorum-%s with %j gives the outcome and its cause',

@@ -58,7 +58,7 @@ test.each([
   [
     'raft-two-leaders',
     [],
-    /^Election safety is violated: S1 and S5 win the same term, because the network partition separated nodes B, S1 and S2 from the other nodes\.$/,
+    /^Election safety is violated: S1 and S5 win the same term, because the network partition separated client B, node S1 and node S2 from the other nodes\.$/,
   ],
 ])('%s without %j names the violation and its cause', (name, without, expected) => {
   expect(changeLesson(name, { edit: (document) => ({ ...document, without }) }).conclusion).toMatch(expected)
@@ -120,7 +120,7 @@ test('a partition of the leader tells the client’s retries and the split vote'
   )
   expect(story).toContain('S4 commits its log up to entry 1 (a no-op)')
   expect(conclusion).toMatch(
-    /^Client A gets no reply to its write x=3, because the network partition separated nodes S1, S2 and A from the other nodes\.$/,
+    /^Client A gets no reply to its write x=3, because the network partition separated node S1, node S2 and client A from the other nodes\.$/,
   )
 })
 

@@ -15,7 +15,7 @@ const CONCLUSIONS = {
   'chord-lookup-finger-crashes': /key 54 gets no answer, because node 42 crashed.*not retry/,
   'chord-no-nodes-is-down':
     /^Node 6 has not finished joining, because node 12 crashed\. The ring is broken: node 6 has no live successor\.$/,
-  'chord-one-node-left': /^Node 19 has not joined, because node 60 crashed/,
+  'chord-one-node-left': /^The ring has only node 25, because nodes 60, 31 and 19 crashed\.$/,
   'chord-own-node-joins':
     /^Node 26 has joined, and key 24 moved from node 32 to node 26, because nodes 26 and 20 ran stabilize\(\)\.$/,
   'chord-share-of-lookups': /^The lookup of key 60 gets no answer, because node 45 crashed/,
@@ -36,7 +36,7 @@ const CONCLUSIONS = {
   'hdfs-third-replica-crashes': /^Block blk_1 had no live replica for 24 s, because nodes w4, w1 and w3 crashed\.$/,
   'hdfs-write-last-datanode-crashes': /write.*13.1 s instead of 3.5 s.*w4 crashed.*w3 waited 10.3 s for w4/,
   'hdfs-write-namenode-crashes':
-    /^The write of book\.txt fails, because the namenode crashed\. The writer on w1 got no reply from the namenode\.$/,
+    /^The write of book\.txt fails, because the namenode crashed\. The writer on w1 got no reply from the namenode\. The read of book\.txt fails\.$/,
 
   // Overlays
   'kademlia-replica-crashes': /^Key 20 has 1 live replica instead of 2, because node 21 crashed\.$/,
@@ -49,7 +49,7 @@ const CONCLUSIONS = {
   'mapreduce-only-replica-crashes': /job fails.*w2 crashed.*failed 4 times.*file02, which is stored only on w2/,
   'mapreduce-own-text': /13 words.*10 different.*total of "the" is 4.*\[1, 1, 2\] to reducer 2/,
   'mapreduce-partition-blamed-on-crash':
-    /^The job fails, because the network partition separated the client, the master and node w2 from the other nodes\. Map task 3 failed 4 times: w2 got no reply from the namenode\.$/,
+    /^The job fails, because the network partition separated the client, the master and node w2 from the other nodes\. Map task 3 failed 4 times\. In the last attempt, w2 got no reply from the namenode\.$/,
   'mapreduce-restart-labelled-dead': /^(?!.*dead).*12.3 s instead of 10.1 s.*disk of w3.*map task 2 ran again/,
   'mapreduce-worker-restarts-before-timeout': /13.7 s instead of 10.7 s.*w2 registered again.*map task 1 ran again/,
   'mapreduce-worker-crashes-after-map': /15.2 s instead of 10.1 s.*local disk of w2.*map task 1 ran again on w3/,
@@ -57,11 +57,12 @@ const CONCLUSIONS = {
   // Mesos
   'mesos-column-also-removes-delay': /45 s instead of 30 s, because the message “run\(M2\)” [^.]* was delayed\./,
   'mesos-busy-agent-crashes': /96 s instead of 7 s, because S2 crashed.*5 missed reports.*task H2 then ran on S1/,
-  'mesos-framework-and-only-agent-crash': /^3 tasks cannot run, because S1 crashed\.$/,
+  'mesos-framework-and-only-agent-crash':
+    /^3 tasks cannot run, because S1 crashed\. Torch does not learn that task T1 has finished, because Torch crashed\.$/,
   'mesos-locality-short-wait':
     /^Hadoop’s task H1 runs on S1 without data locality, because of the setting “Hadoop waiting 0 s for data locality”\. Task H1 started on S1 at 1 s instead of on S2 at 5 s\.$/,
   'mesos-recovery-said-not-to-matter':
-    /^Hadoop’s task H2 cannot run: it fits on no agent, because of the setting “6 CPUs for task H2”\.$/,
+    /^Hadoop’s task H2 cannot run: it fits on no agent, because of the setting “6 CPUs for task H2”\. Hadoop’s task H1 is launched again, because the message “H1: finished” from S2 to the master was lost and S2 crashed\.$/,
   'mesos-shared-agent-crashes': /97 s instead of 7 s, because S1 crashed.*90 s.*tasks H1 and M1 then ran on S2/,
   'mesos-task-too-large':
     /^MPI’s task M1 cannot run: it fits on no agent, because of the setting “20 CPUs for task M1”\.$/,
@@ -79,7 +80,8 @@ const CONCLUSIONS = {
   'quorum-merkle-repair-omitted': /^2 writes and 2 anti-entropy rounds fail, because node N2 crashed and .* node N1\./,
   'quorum-overlap-w3':
     /^The write of v2 times out with 2 of W = 3 acknowledgments, because a message “v2” was lost and because of the setting “W = 3”\. The writer got no acknowledgment from N3 in time\.$/,
-  'quorum-overwrite-told-as-conflict': /^Reads now tolerate only 1 failure instead of 2, because node N4 crashed\.$/,
+  'quorum-overwrite-told-as-conflict':
+    /^Reads now tolerate only 1 failure instead of 2, because node N4 crashed\. As before, the first read times out with 2 of R = 3 responses\.$/,
   'quorum-put-second-replica-crashes': /1 of W = 2.*N4 crashed.*N3 refused/,
   'quorum-repair-dropped': /^The loss of the message “V14” from the reader to node N3 alters no result of this run\.$/,
   'quorum-sloppy-fallback-crashes':
@@ -93,7 +95,7 @@ const CONCLUSIONS = {
   'raft-new-leader-crashes':
     /^S2 becomes the leader of term 4, because nodes S5 and S1 crashed\. Candidates S2 and S3 split the vote in term 3, and S2 then won a majority of the votes\.$/,
   'raft-partition-sounds-protective':
-    /^Client B gets no reply to its 2nd read of x, because node B crashed\. Leader S1 completed the request, but the client never received the reply\.$/,
+    /^Client B gets no reply to its 2nd read of x, because client B crashed\. Leader S1 completed the request, but the client never received the reply\.$/,
   'raft-pre-vote-unexplained':
     /^S5 is elected at 270 ms instead of 210 ms, because of the setting “pre-vote”\. Pre-vote added a round trip before each election\.$/,
 
@@ -118,14 +120,14 @@ const DIFFERENCES = {
   'chord-delayed-ack-gives-second-answer': [
     'the delay of the message “ack” from node 32 to node 8 | Extra answers to the 2nd read of key 14 | NIL | 0',
   ],
-  'chord-join-crash-then-repair': ['the crash of node 50 | Keys that no node can read | 2 | 0'],
+  'chord-join-crash-then-repair': ['the crash of node 50 | Unreadable keys | 2 | 0'],
   'chord-join-successor-crashes': [
-    'the crash of node 58 | Node 50 | Not joined | Joined',
-    'the crash of node 58 | Keys that no node can read | 4 | 0',
+    'the crash of node 58 | Node 50 | Still joining | Joined',
+    'the crash of node 58 | Unreadable keys | 4 | 0',
   ],
-  'chord-share-of-lookups': ['the crash of node 45 | Lookups that would reach the owner | 68.6% | 100%'],
+  'chord-share-of-lookups': ['the crash of node 45 | Successful lookups | 68.6% | 100%'],
   'chord-one-node-left': [
-    'the crash of node 60 | Ring | Only node 25 | Closed only through successor lists',
+    'the crash of node 60 | Ring | Only node 25 | Kept by successor lists',
     'the crash of node 60 | Invariant “Successor lists skip no live node” | Violated | Not violated',
   ],
   // HDFS
@@ -139,18 +141,16 @@ const DIFFERENCES = {
   // MapReduce
   'mapreduce-partition-blamed-on-crash': [
     'the network partition | Job | Fails | Gives the correct output',
-    'the network partition | Time of the job | Fails after 59.6 s | 10.8 s',
-    'the network partition | Map tasks done | 1 of 4 | 4 of 4',
+    'the network partition | The job ends after | 59.6 s, as a failure | 10.8 s',
+    'the network partition | Map tasks reported done | 1 of 4 | 4 of 4',
   ],
   // Mesos
   'mesos-recovery-said-not-to-matter': ['the recovery of S2 | Finish time of Hadoop’s task H1 | 26.1 s | 96 s'],
-  'mesos-unreported-tasks-counted-twice': [
-    'the network partition | Finished tasks that their framework does not know of | 6 | 0',
-  ],
+  'mesos-unreported-tasks-counted-twice': ['the network partition | Finished tasks not reported | 6 | 0'],
   // Quorums
   'quorum-merkle-repair-omitted': ['the network partition | Write of h | Times out | Succeeds'],
   // Raft
-  'raft-partition-sounds-protective': ['the 2nd network partition | Crashes that the cluster still tolerates | 0 | 1'],
+  'raft-partition-sounds-protective': ['the 2nd network partition | Crashes still tolerated | 0 | 1'],
   'tiers-database-crashes': ['the crash of the database | Index rebuild | Not finished | Finished'],
   // Two-phase commit
   'two-phase-commit-aborts-or-aborts': ['the crash of P2 | Invariant Agreement | Not violated | Violated'],
