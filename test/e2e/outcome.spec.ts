@@ -137,9 +137,9 @@ test('the outcome compares values with the repeated run, marks their evidence, a
   })
 
   await expect(page.locator('[data-interval]')).toHaveAttribute('data-interval', '(44, 58]')
-  await expect(page.locator('[data-outcome-notes] li')).toHaveText(
-    facts.map(({ note }, i) => `${i + 1}${note.title} ${note.text}`),
-  )
+  // The notes are in the order of their evidence on the ring, not in that of the table.
+  const notes = await page.locator('[data-outcome-notes] li').allTextContents()
+  expect(notes.toSorted()).toEqual(facts.map(({ note }, i) => `${i + 1}${note.title} ${note.text}`))
   await expectNoViolations(page, 'the outcome of a changed run')
 
   await test.step('without the notes, the number of the first fact is next to the crashed node', async () => {

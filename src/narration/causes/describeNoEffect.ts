@@ -24,11 +24,11 @@ export function describeNoEffect(protocol: AnyProtocol, { run, withoutUser }: Te
     return undefined
   const names =
     changes.length > MAX_NAMED_CHANGES
-      ? [`your ${changes.length} changes`]
+      ? [`your ${changes.length} changes together`]
       : joinSentences(changes.map(({ name, shortName }) => (changes.length > 1 ? [shortName] : name)))
   const state = (predicate: string) =>
     say`${names} ${changedValueInSentence(`${changes.length > 1 ? 'alter' : 'alters'} ${predicate}`)}`
-  if (differences.length === 0) return say`${state('no result')} of this run.`
+  if (differences.length === 0) return say`${state('no value')} in the table.`
   const other = differences.find((difference) => !isTime(difference))
   if (other)
     return say`${state('only details')}, such as the ${other.label.replace(/^./, (letter) => letter.toLowerCase())}.`

@@ -1,7 +1,7 @@
 // The only way from a value to a change that may be blamed for it.
 
 import { greatest } from 'd3-array'
-import { distinctItems } from '../../engine/text/collections.ts'
+import { distinctItems, findById } from '../../engine/text/collections.ts'
 import type { Cause, FinishedRun, RunChange, StoryValue } from '../story/labStory.ts'
 import { formatReading, numberOfReading, type OutcomeValue } from '../story/outcome.ts'
 import type { OutcomeDifference, TestedRun } from './experiment.ts'
@@ -56,13 +56,19 @@ export function isAlteredByUser(tested: TestedRun, value: StoryValue): boolean {
 
 /** Returns the changes that have altered a value, the user's changes first. */
 export function findCauses({ run, experiments }: TestedRun, value: StoryValue): Cause[] {
-  const altersAlone = (change: RunChange) =>
+  const altersAlone = (change: RunChange, mustCure: boolean) =>
     experiments.some(
-      ({ changes, explainedIds }) => changes.length === 1 && changes[0] === change && explainedIds.has(value.id),
+      ({ changes, explainedIds, differences }) =>
+        changes.length === 1 &&
+        changes[0] === change &&
+        explainedIds.has(value.id) &&
+        !(mustCure && findById(differences, value.id)?.without?.isBad),
     )
   const altering = experiments.flatMap(({ changes, repeated, differences, explainedIds }) => {
     // If one of several changes alters the value alone, the others are not needed for that value.
-    if (changes.length > 1 && changes.some(altersAlone)) return []
+    // A partition that another has replaced is not the cause of a failure that remains without it.
+    const mustCure = value.isBad === true && changes.filter(({ action }) => action?.do === 'partition').length > 1
+    if (changes.length > 1 && changes.some((change) => altersAlone(change, mustCure))) return []
     const difference = explainedIds.has(value.id) ? differences.find(({ id }) => id === value.id) : undefined
     if (difference === undefined || !isSubstantial(difference) || meetsLaterFault(run, repeated, difference)) return []
     return changes

@@ -20,8 +20,9 @@ export function selectNamedCauses(run: FinishedRun, value: StoryValue, causes: r
     step?.kind === 'crash' &&
     step.node === requester &&
     faults.every((other) => other.change.step === step || other.repeated !== repeated)
+  const isHitRequest = value.isBad ? value.about === 'request' : value.reading.type === 'time'
   const mayOnlyProlong = ({ change }: Cause) =>
-    isSlowdown(change) || (value.about === 'request' && value.isBad && !(isFault(change) && change.isByUser))
+    isSlowdown(change) || (isHitRequest && !(isFault(change) && change.isByUser))
   const onlyProlongs = (cause: Cause) =>
     mayOnlyProlong(cause) && faults.some(({ change }) => comesTooLate(change, cause))
   // A read changes no data, so it can only have shifted other events in time.
@@ -30,7 +31,9 @@ export function selectNamedCauses(run: FinishedRun, value: StoryValue, causes: r
     preferWhere([...causes], crashesRequester),
     (cause) => !onlyProlongs(cause) && !isRead(cause),
   )
-  return [...Map.groupBy(named, ({ repeated }) => repeated).values()].flatMap((group) =>
+  // Beside a fault, a recovery would read as a second cause of the damage.
+  const isNeeded = ({ change, without }: Cause) => !isRecovery(change) || without?.isBad === true
+  return [...Map.groupBy(preferWhere(named, isNeeded), ({ repeated }) => repeated).values()].flatMap((group) =>
     selectActingFaults(run, value, group),
   )
 }
@@ -40,8 +43,9 @@ export function selectNamedCauses(run: FinishedRun, value: StoryValue, causes: r
  * several partitions, the last has replaced the others.
  */
 function selectActingFaults(run: FinishedRun, { settledStep, isBad }: StoryValue, group: Cause[]): Cause[] {
-  if (group.length === 1 || settledStep === undefined || !isBad) return group
+  if (group.length === 1 || !isBad) return group
   const hasActed = ({ change }: Cause) =>
+    settledStep === undefined ||
     !['crash', 'partition'].includes(change.action?.do ?? '') ||
     run.recording.messages.some((record) => record.endStep <= settledStep && doesChangeHitMessage(run, change, record))
   const acting = preferWhere(group, hasActed)

@@ -1,6 +1,8 @@
 // Chooses the values that a conclusion states, and their order.
+
 import { idsOfItems } from '../../engine/text/collections.ts'
 import type { TestedRun } from '../causes/experiment.ts'
+import { isRecovery } from '../causes/faultActions.ts'
 import { findCauses, isAlteredByUser, isHelpfulFault, isSubstantial } from '../causes/findCauses.ts'
 import type { FinishedRun, StoryValue } from './labStory.ts'
 import { findOutcomeValue } from './outcome.ts'
@@ -46,17 +48,20 @@ export function findAnswer(
 
 /** Returns the values that the user's changes have altered, the most important first. */
 export function listAlteredValues(tested: TestedRun, values: readonly TellableValue[]): TellableValue[] {
+  const differing = new Set(idsOfItems(tested.withoutUser?.differences.filter(isSubstantial) ?? []))
   const altered = values.flatMap((value) => {
     if (!isAlteredByUser(tested, value)) return []
     const causes = findCauses(tested, value)
     const isRemedied = causes.some(({ without }) => without?.isBad)
+    // A recovery that only undoes the user's own crash has gained nothing.
+    const isUndone = tested.withoutUser && !differing.has(value.id) && causes.every(({ change }) => isRecovery(change))
+    if (isUndone && !value.isBad && !isRemedied) return []
     // A fault that shortens one time and lengthens another must not look like a gain.
     const isMinor = !value.isBad && !isRemedied && causes.every((cause) => isHelpfulFault(value, cause))
     const importance = value.isBad ? 0 : isRemedied ? 1 : isMinor ? 3 : 2
     return { value, order: 4 * rankOfValue(value) + importance }
   })
   // Changes of different kinds can alter a value together, although no experiment singles one of them out.
-  const differing = new Set(idsOfItems(tested.withoutUser?.differences.filter(isSubstantial) ?? []))
   if (altered.length === 0) return sortByImportance(values.filter(({ id }) => differing.has(id)))
   return altered.sort((a, b) => a.order - b.order).map(({ value }) => value)
 }

@@ -91,14 +91,17 @@ const isSecondRequest = (value: TellableValue, [first, second]: readonly Stateme
 
 /** A change that alters only a guarantee or a time would otherwise seem to have caused or cured the lesson's failure. */
 function stateRemainingFailure(
-  { withoutUser }: TestedRun,
+  tested: TestedRun,
   [failure]: readonly TellableValue[],
   told: readonly Statement[],
 ): Statement[] {
+  const { withoutUser } = tested
   if (!failure || (failure.isDetail && !failure.about) || !withoutUser || findById(withoutUser.differences, failure.id))
     return []
   if (told.some(({ value }) => value === failure || (value?.isBad && rankOfValue(value) < rankOfValue(failure))))
     return []
+  // The user's own fault would be enough for the failure, which may now happen earlier and in another way.
+  if (findCauses(tested, failure).some(({ change }) => change.isByUser)) return []
   const explanation = failure.explain([])
   const outcome = explanation.outcome.replace(/^(?:The|A|No|Nodes?|Keys?|Blocks?|Client|Record|Every)\b/, (word) =>
     word.toLowerCase(),

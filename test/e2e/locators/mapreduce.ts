@@ -54,7 +54,7 @@ export const job = {
   placeTask: (scope: Scope, task: number) => button(`Place map task ${task}`)(scope),
   addWorker: button('Add a worker'),
   remoteReadConclusion: (task: number, worker: string) =>
-    new RegExp(`Map task ${task} reads over the network, because worker\\s*${worker}`),
+    new RegExp(`Map task ${task} reads over the network\\. Worker\\s*${worker}`),
   idleWorkerConclusion: (worker: string) => `The new worker ${worker} is idle`,
   sameChoicePreview: 'would have chosen the same worker',
   submit: button('Run the job'),

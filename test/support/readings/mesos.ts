@@ -6,15 +6,13 @@ function listTasks({ end, recording }) {
   return frameworks.flatMap((framework) =>
     Object.entries(end.state(framework).tasks).map(([name, task]: [string, object]) => {
       const known = Object(task)
-      const record = recording.operationRecords.findLast(
+      const attempts = recording.operationRecords.filter(
         ({ operation: { description: about } }) =>
-          about.of === 'task' &&
-          about.framework === framework &&
-          about.task === name &&
-          about.attempt === known.attempt,
+          about.of === 'task' && about.framework === framework && about.task === name,
       )
+      const record = attempts.findLast(({ operation }) => operation.description.attempt === known.attempt)
       const run = known.state === 'waiting' ? undefined : record
-      return { ...known, framework, name, run, hasFinished: run?.operation.result?.state === 'finished' }
+      return { ...known, framework, name, attempts, run, hasFinished: run?.operation.result?.state === 'finished' }
     }),
   )
 }
@@ -43,7 +41,7 @@ export const MESOS_READERS = {
     return readFinishTime(listTasks(context).filter((one) => one.framework === framework && one.name === task.name))
   },
   started: (context, name) =>
-    countWhere(listTasks(context), ({ framework, run }) => run && (!name || framework === name)),
+    countWhere(listTasks(context), ({ framework, attempts }) => attempts.length > 0 && (!name || framework === name)),
   startedAtOnce: (context) => listEarlyTasks(context).length,
   shares(context, name) {
     const own = listEarlyTasks(context).filter(({ framework }) => framework === name)
@@ -60,7 +58,11 @@ export const MESOS_READERS = {
       ({ run, prefers }) => run && prefers.length > 0 && !prefers.includes(run.operation.node),
     ),
   unreported: (context) =>
-    countWhere(listTasks(context), ({ hasFinished, state }) => hasFinished && state !== 'finished'),
+    countWhere(
+      listTasks(context),
+      ({ attempts, state }) =>
+        state !== 'finished' && attempts.some(({ operation }) => operation.result?.state === 'finished'),
+    ),
   stuck(context, _, { reading: { count } }) {
     const unfinished = listTasks(context).filter(
       ({ hasFinished, run }) => !hasFinished && !(run?.returnedStep === Infinity && context.isUp(run.operation.node)),

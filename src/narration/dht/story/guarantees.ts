@@ -21,12 +21,12 @@ export const measureDhtGuarantees = ({ scenario }: FinishedDhtRun, { guarantees 
       const count = readSetting(scenario.config, guarantee)
       return {
         id: `guarantee:${setting}`,
-        label: `Failures needed to ${failure}`,
+        label: `Failures needed to ${failure}, once repaired`,
         reading: countReading(count),
         isDetail: true,
         explain: (causes) => ({
           kind: 'guarantee',
-          outcome: `To ${failure}, it now takes ${count === 1 ? 'only 1 node failure' : `${count} ${kindOfCrashes} node failures`}${formatInsteadOf(causes)}`,
+          outcome: `To ${failure} in a fully repaired system, it now takes ${count === 1 ? 'only 1 node failure' : `${count} ${kindOfCrashes} node failures`}${formatInsteadOf(causes)}`,
         }),
       }
     })

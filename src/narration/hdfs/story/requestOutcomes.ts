@@ -93,8 +93,8 @@ function formatResult(request: HdfsFileRequest, frame: FinishedHdfsRun['end']): 
   const write = command.do === 'write' && hdfsWriteResultOf(operation, mapReduceClusterOf(frame).namenode)
   if (!write || write.stored_bytes === 0) return ['Fails', 'fails']
   if (write.outcome === 'written') return ['Not confirmed', 'is stored but never confirmed']
-  const stored = formatFileSize(write.stored_bytes)
-  return [`Fails after ${stored}`, `fails after ${stored}`]
+  // The datanodes may store more, but the namenode knows only of the blocks that the client has reported.
+  return [`Fails (${formatFileSize(write.stored_bytes)} recorded)`, 'fails']
 }
 
 const explainResult = (run: FinishedHdfsRun, request: HdfsFileRequest): Sentence | undefined =>

@@ -48,7 +48,10 @@ export function measureOutputOfJob(run: FinishedJobRun): JobValue[] {
     isDetail: true,
     explain: () =>
       unreadable.length > 0
-        ? { kind: 'outputUnavailable', outcome: `${subjectOfLoss} of the finished job cannot be read` }
+        ? {
+            kind: 'outputUnavailable',
+            outcome: `${subjectOfLoss} of the finished job cannot be read${run.end.networkPartition ? ' from any machine' : ''}`,
+          }
         : { kind: 'jobDone', outcome: 'The output of the finished job can be read' },
   }
   const notified: JobValue = {

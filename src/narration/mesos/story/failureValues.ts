@@ -1,9 +1,12 @@
-// The values that show a failure: stuck tasks, and finished tasks that their framework has not learned of.
-import { isTaskActive } from '../../../protocols/mesos/state.ts'
 import { countReading } from '../../story/outcome.ts'
 import { describeLostMesosOffers } from './faultEffects.ts'
 import { explainStuckMesosTasks, listStuckMesosTasks } from './stuckTasks.ts'
-import { type FinishedMesosRun, listMesosFrameworksOf, listMesosTaskHistories } from './tasks.ts'
+import {
+  type FinishedMesosRun,
+  hasMesosExecutionFinished,
+  listMesosFrameworksOf,
+  listMesosTaskHistories,
+} from './tasks.ts'
 import type { MesosValue } from './taskValues.ts'
 
 export function measureStuckMesosTasks(run: FinishedMesosRun): MesosValue {
@@ -28,7 +31,9 @@ export function measureStuckMesosTasks(run: FinishedMesosRun): MesosValue {
 }
 
 export function measureUnreportedMesosTasks(run: FinishedMesosRun): MesosValue {
-  const tasks = listMesosTaskHistories(run).filter((task) => task.hasFinished && isTaskActive(task))
+  const tasks = listMesosTaskHistories(run).filter(
+    ({ state, executions }) => state !== 'finished' && executions.some(hasMesosExecutionFinished),
+  )
   const [first, second] = listMesosFrameworksOf(tasks)
   const names = tasks.length > 1 ? `${tasks.length} tasks have` : `${tasks[0]?.label} has`
   return {
@@ -39,12 +44,12 @@ export function measureUnreportedMesosTasks(run: FinishedMesosRun): MesosValue {
     isBad: tasks.length > 0,
     isDetail: true,
     evidence: listMesosFrameworksOf(tasks),
-    explain: () =>
+    explain:
       first === undefined
-        ? { kind: 'allReported', outcome: 'The frameworks know of every finished task' }
-        : {
+        ? undefined
+        : () => ({
             kind: 'unreported',
             outcome: `${second ? 'The frameworks do' : `${first} does`} not learn that ${names} finished`,
-          },
+          }),
   }
 }

@@ -55,7 +55,7 @@ export function measureMesosFinishTime(run: FinishedMesosRun, tasks: MesosTasks,
 
 /** @param subject the words before the number, such as "B starts". */
 export function measureStartedMesosTasks(run: FinishedMesosRun, tasks: MesosTasks, subject: string): Measurement {
-  const waiting = new Set(tasks.filter(({ execution }) => execution === undefined))
+  const waiting = new Set(tasks.filter(({ executions }) => executions.length === 0))
   const count = tasks.length - waiting.size
   const explainCount = (causes: readonly MesosCause[]): Pick<ValueExplanation, 'mechanisms' | 'detail'> => {
     const [next] = waiting

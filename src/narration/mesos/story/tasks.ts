@@ -24,12 +24,17 @@ export interface MesosTaskHistory extends FrameworkTask {
   /** Undefined if the latest attempt has not started. */
   readonly execution: OperationRecord | undefined
   readonly hasFinished: boolean
+  /** The executions of all attempts, including those that the framework has given up as lost. */
+  readonly executions: readonly OperationRecord[]
 }
 
 export type MesosTasks = readonly MesosTaskHistory[]
 
 export const idOfMesosTask = ({ framework, name }: Pick<MesosTaskHistory, 'framework' | 'name'>): string =>
   `${framework}:${name}`
+
+export const hasMesosExecutionFinished = ({ operation }: OperationRecord): boolean =>
+  (operation.result as { state: string } | undefined)?.state === 'finished'
 
 const historiesByEnd = new WeakMap<FinishedMesosRun['end'], ReadonlyMap<string, MesosTaskHistory>>()
 
@@ -39,19 +44,23 @@ const indexTaskHistories = (run: FinishedMesosRun) =>
 export const listMesosTaskHistories = (run: FinishedMesosRun): MesosTasks => [...indexTaskHistories(run).values()]
 
 function readTaskHistories({ recording, end }: FinishedMesosRun): MesosTasks {
-  const executions = new Map<string, OperationRecord>()
-  for (const record of recording.operationRecords) {
-    const about = record.operation.description as MesosOperationDescription
-    if (about.of === 'task') executions.set([about.framework, about.task, about.attempt].join(), record)
-  }
+  const aboutOf = ({ operation }: OperationRecord) => operation.description as MesosOperationDescription
+  const executionsByTask = Map.groupBy(recording.operationRecords, (record) => {
+    const about = aboutOf(record)
+    return about.of === 'task' && idOfMesosTask({ framework: about.framework, name: about.task })
+  })
   const frameworks = mesosNodesWithRole(end, 'framework')
   const names = frameworks.map(([name]) => name)
   return frameworks.flatMap(([framework, { tasks }]) =>
     Object.entries(tasks).map(([name, task]) => {
-      const execution = task.state === 'waiting' ? undefined : executions.get([framework, name, task.attempt].join())
+      const executions = executionsByTask.get(idOfMesosTask({ framework, name })) ?? []
+      const execution = executions.findLast((record) => {
+        const about = aboutOf(record)
+        return task.state !== 'waiting' && about.of === 'task' && about.attempt === task.attempt
+      })
       const phrase = formatMesosTaskByLetters(abbreviateFrameworkName(framework, names), name, task.job)
-      const hasFinished = (execution?.operation.result as { state: string } | undefined)?.state === 'finished'
-      return { ...task, framework, name, label: phrase.replace(/^the /, ''), execution, hasFinished }
+      const hasFinished = execution !== undefined && hasMesosExecutionFinished(execution)
+      return { ...task, framework, name, label: phrase.replace(/^the /, ''), execution, executions, hasFinished }
     }),
   )
 }

@@ -115,6 +115,16 @@ export function findObstacleToMessage(
   return isTermOver ? { node: to, after: ' rejected the write of an old leader' } : undefined
 }
 
+export const hasReplicaStoredVersion = (
+  { recording }: FinishedQuorumRun,
+  node: Address,
+  key: string,
+  version: WriteVersion,
+): boolean =>
+  recording
+    .stateChangingSteps(node)
+    .some(({ after }) => listVersions(replicaValueInState(after, key)).some((one) => isSamePut(one.version, version)))
+
 /** Returns the reason why a replica lacks a version at a step. */
 export function findObstacleToVersion(
   run: FinishedQuorumRun,

@@ -36,6 +36,7 @@ import {
   findObstacleToMessage,
   findObstacleToVersion,
   hasClientRetried,
+  hasReplicaStoredVersion,
   quorumMessageOf,
 } from './obstacles.ts'
 
@@ -148,6 +149,13 @@ export function explainQuorumOperation(
     const cause = say`the sloppy quorum counts the hint on ${replicasInSentence(fallbacks)} toward ${size}`
     return createFinding('sloppyWrite', outcome, cause)
   }
+  const version = versionWrittenByPut(operation)
+  if (version && !request.replicas.some((node) => hasReplicaStoredVersion(run, node, request.key, version)))
+    return createFinding(
+      'writeDiscarded',
+      `${subject} is acknowledged, but no replica stores it`,
+      say`${replicasInSentence(acks)} kept a value with a newer version`,
+    )
   const cause = !isLeaderBased
     ? say`it needs ${size} and has ${request.need === 1 ? 'it' : 'them'} from ${replicasInSentence(acks)}`
     : acks.length > 1
@@ -185,11 +193,11 @@ function explainSuccessfulRead(run: FinishedQuorumRun, record: OperationRecord, 
       return acks.length === 1 && acks[0] !== responders[0]
         ? say`${replicasInSentence(acks)} acknowledged the write without waiting for a follower, and the leader ${first} did not have it`
         : say`the read was served by the leader ${first}, which did not have ${value}`
-    const lacking = say`${client} used only ${readQuorum}, which did not have ${value}`
+    const shared = responders.filter((name) => acks.includes(name)).toSorted()
+    const lacking = say`${client} used only ${readQuorum}, which did not have ${value}${shared.length > 0 ? ' at that time' : ''}`
     if (!put || scheme === 'everyone') return lacking
     if (put.returnedStep > invokedStep || !didOperationSucceed(put.operation))
       return say`the write had not succeeded, and ${lacking}`
-    const shared = responders.filter((name) => acks.includes(name)).toSorted()
     if (shared.length > 0)
       return say`the quorums overlap only in ${replicasInSentence(shared)}, which no longer had ${value}`
     if (!formsQuorum(acks, quorumRequestOf(put.operation)) || !formsQuorum(responders, quorumRequestOf(operation)))

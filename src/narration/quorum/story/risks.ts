@@ -58,7 +58,7 @@ const takeQuorum = (replicas: readonly string[], size: number, { votes }: Quorum
 const GUARANTEE_LABELS = {
   quorum: 'Quorums must overlap',
   leader: 'A failover keeps acknowledged writes',
-  everyone: 'Replicas must agree',
+  everyone: 'The scheme guarantees that replicas agree',
 }
 
 function checkGuarantee(run: FinishedQuorumRun): QuorumRisk {

@@ -257,7 +257,9 @@ test('a recovered namenode does not hide that the write was cut short', () => {
   const crashed = changeLesson('mapreduce-hdfs-write', { actions: [crash] })
   expect(crashed.reading('write')).toBe('Fails')
   const actions = [crash, { do: 'recover', node: 'namenode', at_step: crashed.run.recording.length }]
-  expect(changeLesson('mapreduce-hdfs-write', { actions }).conclusion).toContain('fails after 64 bytes')
+  expect(changeLesson('mapreduce-hdfs-write', { actions }).conclusion).toContain(
+    'The write of book.txt fails, because the namenode crashed',
+  )
 })
 
 test('the table is about the node that the user added, although the lesson adds another later', () => {

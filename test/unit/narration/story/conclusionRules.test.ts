@@ -48,7 +48,7 @@ test('the keys of a joining node are lost with it', () => {
 test('lost data is stated although the change has not caused it', () => {
   const at_step = changeLesson('quorum-lost-update').recording.length
   expect(changeLesson('quorum-lost-update', { actions: [{ do: 'crash', node: 'alice', at_step }] }).conclusion).toMatch(
-    /^The crash of alice alters no result of this run\. The acknowledged write of .*pen is lost, because bob has a wrong clock/,
+    /^The crash of alice alters no value in the table\. The acknowledged write of .*pen is lost, because bob has a wrong clock/,
   )
 })
 
@@ -115,4 +115,59 @@ test('no block of a large cluster can be read without the namenode', { tags: ['s
     { do: 'crash', node: 'namenode' },
   ]
   expect(await concludeOwn('mapreduce', { workers: 60, block_bytes: 1000 }, actions)).toContain('No file can be read')
+})
+
+const partition = (at_step, ...groups) => ({ do: 'partition', groups, at_step })
+
+test.each([
+  [
+    'a recovery that helps is not named beside the fault',
+    'chord-replicas-15',
+    { actions: [{ do: 'recover', node: 15, at_step: 2 }, partition(9, [32, 44], [4, 8, 15, 20, 35, 58])] },
+    /reach the owner, because the network partition separated nodes 32 and 44 from the other nodes\.$/,
+  ],
+  [
+    'a recovery that undoes the user’s crash is no gain',
+    'quorum-cap-views',
+    {
+      actions: [
+        { do: 'crash', node: 'N3', at_step: 75 },
+        { do: 'recover', node: 'N3', at_step: 79 },
+      ],
+    },
+    /alter no value in the table\.$/,
+  ],
+  [
+    'a partition that was replaced is not blamed for tasks that stay stuck',
+    'mesos-drf-priority',
+    { actions: [partition(25, ['master', 'A'], ['S1', 'B']), partition(32, ['master', 'B'], ['S1', 'A'])] },
+    /^9 tasks cannot run, because the network partition separated the master and B from/,
+  ],
+  [
+    'a setting that only lets a crash hit a write is not blamed for its time',
+    'mapreduce-hdfs-write',
+    { config: { replication: 4 }, actions: [{ do: 'crash', node: 'w3', at_step: 48 }] },
+    /succeeds after 33\.8 s, because node w3 crashed\./,
+  ],
+  [
+    'a write that every replica discards is not simply said to succeed',
+    'quorum-lost-update',
+    { actions: [{ do: 'put', client: 'bob', key: 'cart', value: 'new', at_step: 5 }] },
+    /^The write of new is acknowledged, but no replica stores it\./,
+  ],
+])('%s', (_, lesson, change, expected) => {
+  expect(changeLesson(lesson, change).conclusion).toMatch(expected)
+})
+
+test('a finished task that its framework is told was lost counts as started and as not reported', () => {
+  const actions = [
+    { do: 'drop', message: 30, at_step: 26 },
+    partition(56, ['S1', 'Spark'], ['master', 'Torch', 'Storm']),
+  ]
+  expect(
+    Object.fromEntries(tableOf(changeLesson('mesos-gpus', { actions })).rows.map(({ label, text }) => [label, text])),
+  ).toMatchObject({
+    'Finished tasks not reported': '1',
+    'Tasks started': '3 of 6',
+  })
 })

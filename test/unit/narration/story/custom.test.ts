@@ -50,11 +50,11 @@ test.each([
 test('a conclusion blames no change that leaves the result as it was', { tags: ['slow'] }, () => {
   const { conclusion } = changeLesson('custom-paxos-broken', { actions: [drop(7, 9)] })
   expect(conclusion).toMatch(
-    /^Both red and blue are chosen, because P2 ignored a promise that reported red, and proposed its own value in ballot 2\. The loss of the message “promise” from A3 to P1 alters no result of this run\.$/,
+    /^Both red and blue are chosen, because P2 ignored a promise that reported red, and proposed its own value in ballot 2\. The loss of the message “promise” from A3 to P1 alters no value in the table\.$/,
   )
   const editClocks = (fields) => changeLesson('custom-logical-clocks', { edit: (file) => ({ ...file, ...fields }) })
   expect(editClocks({ seed: 7 }).conclusion).toBe(
-    `${changeLesson('custom-logical-clocks').conclusion} The setting “seed 7” alters no result of this run.`,
+    `${changeLesson('custom-logical-clocks').conclusion} The setting “seed 7” alters no value in the table.`,
   )
   const [result] = editClocks({ network: { latency_ms: 100 } }).causes[0].differences
   expect(`${result.value} / ${result.without}`).toMatch(/P1 and P2 are concurrent.*P1 and P3/)
@@ -225,13 +225,13 @@ describe('a protocol of one’s own', () => {
     expect(conclude(HELLO, { actions: [drop(1, 1)] })).toBe(
       'B ends with log = [] instead of [1], because the message “hello” from A to B was lost.',
     )
-    expect(conclude(HELLO, { actions: [crash('A', 1)] })).toBe('The crash of A alters no result of this run.')
+    expect(conclude(HELLO, { actions: [crash('A', 1)] })).toBe('The crash of A alters no value in the table.')
   })
 
   test('gets only the faults that have changed its result', () => {
     const members = `${HELLO} conclusion: ([, b]) => '*[B] has ' + b.log.length + ' entries*, because [A] sends once'`
     expect(conclude(members, { actions: [crash('A', 1)] })).toBe(
-      'B has 1 entries, because A sends once. The crash of A alters no result of this run.',
+      'B has 1 entries, because A sends once. The crash of A alters no value in the table.',
     )
     expect(conclude(members, { actions: [crash('B', 1)] })).toBe('B has 0 entries, because B crashed. A sends once.')
   })

@@ -240,7 +240,9 @@ test('every crash and loss in join(50) is named as the cause of the outcome', { 
     ]
     for (const fault of faults) {
       const changed = changeLesson('chord-join-50', { actions: [{ ...fault, at_step }] })
-      expect(changed.conclusion).toMatch(/^Node 50 is gone before it has finished joining\.$/)
+      if (changed.conclusion === 'Node 50 is gone before it has finished joining.')
+        expect(fault).toEqual({ do: 'crash', node: 50 })
+      else expect(changed.conclusion).toMatch(/, because (node \d+ crashed|the message .* was lost)\./)
       expect(findUnsupportedClaims(changed)).toEqual([])
     }
   }

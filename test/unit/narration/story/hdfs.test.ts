@@ -22,7 +22,7 @@ describe('the conclusion of an HDFS run', () => {
       crash('w1', 6),
       /^The write of book\.txt never starts, because node w1 crashed\. The read of book\.txt fails\.$/,
     ],
-    ['write', crash('w1', 17), /write of book.txt fails after 64 bytes, because node w1 crashed/],
+    ['write', crash('w1', 17), /write of book.txt fails, because node w1 crashed/],
     ['write', crash('client', 16), /^The read of book\.txt never starts, because the client crashed\.$/],
     ['silent', crash('w4', 57), /^Block blk_1 had no live replica for 24 s, because nodes w4, w1 and w3 crashed\.$/],
     [
@@ -207,7 +207,7 @@ test('the outcome has the live replicas of each block, also of a file that is st
 test('an HDFS partition is not blamed alone for a timeout that the lesson’s crash causes too', () => {
   const groups = [['w1'], ['w2', 'w3', 'w4', 'w5', 'w6', 'client', 'master', 'namenode']]
   const { conclusion } = changeLesson('mapreduce-hdfs-read', { actions: [{ do: 'partition', groups, at_step: 65 }] })
-  expect(conclusion).toMatch(/^The network partition alters no result of this run\.$/)
+  expect(conclusion).toMatch(/^The network partition alters no value in the table\.$/)
 })
 
 test('a move from a crashed datanode is only ordered', () => {

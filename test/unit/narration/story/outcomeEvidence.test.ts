@@ -125,7 +125,7 @@ test('a task stays lost when its agent recovers', () => {
 
 test('stabilizing an intact ring leaves the lookup in the outcome', () => {
   expect(changeLesson('chord-lookup-54', { actions: [{ do: 'stabilize', node: 1 }] }).conclusion).toContain(
-    'The stabilization at node 1 alters no result of this run.',
+    'The stabilization at node 1 alters no value in the table.',
   )
 })
 

@@ -33,7 +33,7 @@ test.each([
   [
     'read-repair',
     { actions: [{ do: 'drop', message: 13, at_step: 13 }] },
-    /^The loss of the message “V14” from the reader to node N3 alters no result of this run\.$/,
+    /^The loss of the message “V14” from the reader to node N3 alters no value in the table\.$/,
   ],
   [
     'sloppy',

@@ -127,7 +127,7 @@ test('a partition of the leader tells the client’s retries and the split vote'
 test('a lost vote request to a crashed server is not blamed for the election', () => {
   const { conclusion } = dropInLesson('raft-election', ({ to, message }) => to === 'S1' && message.term === 2)
   expect(conclusion).toMatch(
-    /^The loss of the message “RequestVote\(2\)” from node S5 to node S1 alters no result of this run\.$/,
+    /^The loss of the message “RequestVote\(2\)” from node S5 to node S1 alters no value in the table\.$/,
   )
 })
 

@@ -43,7 +43,7 @@ describe('the conclusion of a run of the cloud tiers', () => {
     const late = messages.find(({ message, from }) => message.kind === 'part' && from === '3a')
     const actions = [{ do: 'drop', message: late.id, at_step: late.sentStep }]
     expect(changeLesson('tiers-hedged', { actions }).conclusion).toMatch(
-      /^The loss of the message “part\(1\)” from replica 3a to web server w2 alters no result of this run\.$/,
+      /^The loss of the message “part\(1\)” from replica 3a to web server w2 alters no value in the table\.$/,
     )
   })
 

@@ -40,7 +40,7 @@ test.each([
   [
     'quorum-stale-read',
     { read: 'blockingRepair' },
-    /^The setting “blocking read repair” alters no result of this run\.$/,
+    /^The setting “blocking read repair” alters no value in the table\.$/,
   ],
   [
     'raft-split-vote',

@@ -43,7 +43,7 @@ const CONCLUSIONS = {
 
   // MapReduce
   'mapreduce-a-message-a-timeout': /54.4 s instead of 4.1 s.*w1 crashed.*input to HDFS took 50.5 s.*3 timeouts/,
-  'mapreduce-delay-said-to-save-job': /^Your 3 changes alter no result of this run\.$/,
+  'mapreduce-delay-said-to-save-job': /^Your 3 changes together alter no value in the table\.$/,
   'mapreduce-no-combiner':
     /^The reducers receive 26 pairs instead of 16, because of the setting “no combiner”\. Reduce got \[1, 1, 1, 1\] instead of \[1, 3\] for "rose"\.$/,
   'mapreduce-only-replica-crashes': /job fails.*w2 crashed.*failed 4 times.*file02, which is stored only on w2/,
@@ -83,12 +83,12 @@ const CONCLUSIONS = {
   'quorum-overwrite-told-as-conflict':
     /^Reads now tolerate only 1 failure instead of 2, because node N4 crashed\. As before, the first read times out with 2 of R = 3 responses\.$/,
   'quorum-put-second-replica-crashes': /1 of W = 2.*N4 crashed.*N3 refused/,
-  'quorum-repair-dropped': /^The loss of the message “V14” from the reader to node N3 alters no result of this run\.$/,
+  'quorum-repair-dropped': /^The loss of the message “V14” from the reader to node N3 alters no value in the table\.$/,
   'quorum-sloppy-fallback-crashes':
     /^The second read returns NIL instead of 1, because nodes d, a and c crashed\. The read quorum \(a and c\) does not overlap the sloppy write quorum \(b and d\)\.$/,
 
   // Raft
-  'raft-catch-up-without-falling-behind': /^Leader S3 has a majority and can tolerate 2 crashes instead of 1/,
+  'raft-catch-up-without-falling-behind': /^Your 3 changes together alter no value in the table\.$/,
   'raft-partition-after-election-blamed': /^Leader N2 has a majority, but one more crash would stop all commits/,
   'raft-majority-down':
     /^No leader can be elected: no server reaches a majority, because nodes S2, S3 and S1 crashed\.$/,
