@@ -16,12 +16,12 @@ import { expectStep, pressTo } from './support/stepping.ts'
 test.use({ preferences: { sidePanel: 'Code' }, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the shortest trace from a step to a violation, and the branch that replays it. */
-function counterexample({ protocol, scenario }: RunModel, property: string, step: number, bounds = {}) {
+function counterexample({ protocol, scenario, builtIn }: RunModel, property: string, step: number, bounds = {}) {
   const { counterexample: trace } = new CounterexampleSearch(protocol, { scenario, step, property, bounds }).runFor(
     Number.POSITIVE_INFINITY,
   )
   const tree = BranchTree.of(protocol, scenario).addBranch({ parent: 0, ...trace.origin })
-  return { trace, branch: new RunModel(tree.branch(1).scenario) }
+  return { trace, branch: new RunModel(tree.branch(1).scenario, builtIn) }
 }
 
 test('join(50) without succ.notify(n): the violated invariant, its counterexample, and restoring the line', async ({
@@ -30,7 +30,7 @@ test('join(50) without succ.notify(n): the violated invariant, its counterexampl
   await open(page, '#/chord/chord-join-50/10')
   const model = await modelOf('chord-join-50')
   const code = findPseudocodeLine(model.protocol.listing(model.scenario), 'stabilize.notify')?.line.text ?? ''
-  const mutated = new RunModel(withPseudocodeLineVariant(model.scenario, 'stabilize.notify', 'out'))
+  const mutated = new RunModel(withPseudocodeLineVariant(model.scenario, 'stabilize.notify', 'out'), model.scenario)
   const result = modelChecker.result(page)
   const line = page.locator('[data-line="stabilize.notify"]')
   await modelChecker.mutateLine(page, code).focus()

@@ -158,7 +158,7 @@ test('the outcome compares values with the repeated run, marks their evidence, a
     await outcome.suggestion(page).click()
     await expect(outcome.whatIfStrip(page)).toContainText(question)
     await pressTo(page, 'End', await lastStep(page))
-    await expect(outcome.rows(page).nth(1)).toContainText(/Ring\s*Closed/)
+    await expect(outcome.rows(page).nth(1)).toContainText(/Ring\s*Intact/)
     await expect(plainNarration(page)).not.toHaveText(changed.explanation.conclusion)
     await expect(outcome.whatIfStrip(page)).toContainText(question)
   })

@@ -61,7 +61,7 @@ function findUnreadableDhtKeys(
     const found = new Set(results?.flatMap(({ key, value }) => (value === null ? [] : key)))
     return results && groups?.filter(([key = 0]) => !found.has(key))
   }
-  const groups = [...Map.groupBy(holders.keys(), (key) => `${rangeOf(key)} ${holders.get(key)}`).values()]
+  const groups = [...Map.groupBy(holders.keys(), (key) => JSON.stringify([rangeOf(key), holders.get(key)])).values()]
   const live = liveDhtNodes(run.end)
   const doubtful = tryReads(groups, (key) => holders.get(key)?.slice(0, 1) ?? [])
   return tryReads(doubtful, () => live)?.flat()
@@ -102,7 +102,7 @@ function measureLostDhtKeys(run: FinishedDhtRun, stored: ReadonlyMap<DhtId, unkn
 /**
  * Measures the keys that no node stores anymore, and the stored keys that no node can read.
  *
- * @param rangeOf gives the same result for keys whose reads take the same paths, so that one read stands for them all.
+ * @param rangeOf gives the same result for keys whose reads take the same paths, so that one read covers them all.
  */
 export function measureDhtKeyDamage(run: FinishedDhtRun, rangeOf: (key: DhtId) => unknown = (key) => key): DhtValue[] {
   const stored = mapDhtKeysToHolders(run.end)

@@ -25,7 +25,7 @@ function tryReads(run: FinishedHdfsRun, groups: readonly Blocks[], readers: read
 
 /**
  * Reads blocks with the protocol, first from the client and then from the datanodes' machines. Returns the blocks that no
- * node can read. One read stands for all blocks with the same datanodes.
+ * node can read. Blocks with the same datanodes share one read.
  */
 export function findUnreadableBlocks(run: FinishedHdfsRun, blocks: Blocks): Blocks {
   const stored = blocks.filter(({ bytes }) => bytes > 0)
