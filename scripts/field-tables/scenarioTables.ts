@@ -18,7 +18,11 @@ export function listScenarioRegions(): [string, string][] {
         .map((name) => [`[${readTitle(name)}](../#/${lab}/${name})`, code(name)]),
     )
     const hasBlankScenario = topics.every(({ id, lab }) => id === lab)
-    const blank = hasBlankScenario ? [['**New scenario**', code(`${region}-new`)]] : []
+    // The page of a core topic does not list the blank scenario.
+    const label = topics.some(({ build }) => build)
+      ? `[Empty system](../#/${region}/${region}-new)`
+      : '**New scenario**'
+    const blank = hasBlankScenario ? [[label, code(`${region}-new`)]] : []
     return [`scenarios ${region}`, formatTable(['Scenario', 'Command-line name'], [...rows, ...blank])]
   })
 }

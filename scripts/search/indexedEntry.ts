@@ -6,6 +6,8 @@ export interface IndexedEntry extends SearchEntry {
   readonly name: string
   readonly section?: string
   readonly about?: readonly (string | undefined)[]
+  /** The title of the run, or the path of the page, that a stop shows. */
+  readonly shows?: string | undefined
 }
 
 /** Names the topic in a title, unless the title already does. */

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs'
 import type { SearchPassage } from '../../src/app/search/searchEntry.ts'
 import type { LectureFile } from '../../src/engine/lecture/lectureSchema.ts'
 import { findCourseTopic, findCourseTopicOfScenario, findTopicOfChapter } from '../../src/labs/topics.ts'
@@ -33,9 +34,19 @@ function listPassages(lecture: string, { beats = [] }: Stop, path: string): Sear
   })
 }
 
+function findTitleOfRun({ scenario }: Stop): string | undefined {
+  const file: unknown =
+    typeof scenario === 'string' ? JSON.parse(readFileSync(`public/scenarios/${scenario}.json`, 'utf8')) : scenario
+  return (file as { title: string } | undefined)?.title
+}
+
 /** Returns one entry for each stop of a built-in lecture or chapter. */
 export function listLectureEntries({ id = '', title, sections }: LectureFile): IndexedEntry[] {
   const chapterTopic = findTopicOfChapter(id)
+  const stops = sections.flatMap((section) => section.stops)
+  // Later stops show other figures of the same page.
+  const introducesPage = (stop: Stop) =>
+    stop.page !== undefined && stop === stops.find(({ page }) => page === stop.page)
   return sections.flatMap((section) => {
     const topicOfSection = section.stops.map(findTopicOfStop).find(Boolean)
     return section.stops.map((stop): IndexedEntry => {
@@ -50,6 +61,7 @@ export function listLectureEntries({ id = '', title, sections }: LectureFile): I
         section: section.title,
         source: chapterTopic ? undefined : [title, slides].filter(Boolean).join(', '),
         target: { path },
+        shows: introducesPage(stop) ? `/${stop.page}` : findTitleOfRun(stop),
         passages: listPassages(id, stop, path),
         about: chapterTopic ? [] : [title, formatSlideKeywords(slides)],
       }

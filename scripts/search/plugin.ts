@@ -10,6 +10,7 @@ import { readLectures } from '../lectureOutlinesPlugin.ts'
 import type { IndexedEntry } from './indexedEntry.ts'
 import { listLectureEntries } from './lectureEntries.ts'
 import { listGlossaryEntries, listManualEntries } from './referenceEntries.ts'
+import { numberSharedContent } from './sharedContent.ts'
 import { listTopicEntries } from './topicEntries.ts'
 
 const MODULE_ID = 'virtual:search-index'
@@ -46,7 +47,11 @@ async function generateSearchModule(): Promise<string> {
   index.addAll(documents)
   const vocabulary = createVocabulary()
   for (const text of [...documents.flatMap(Object.values), ...SYNONYM_GROUPS]) addToVocabulary(vocabulary, String(text))
-  const entries = indexed.map(({ name: _name, section: _section, about: _about, ...entry }) => entry)
+  const contents = numberSharedContent(indexed)
+  const entries = indexed.map(({ name: _name, section: _section, about: _about, shows: _shows, ...entry }, i) => ({
+    ...entry,
+    content: contents[i],
+  }))
   // A browser parses JSON faster than the same data as JavaScript.
   const toLiteral = (value: unknown) => JSON.stringify(JSON.stringify(value))
   return [

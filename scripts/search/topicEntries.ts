@@ -7,6 +7,7 @@ import type { CourseTopic } from '../../src/labs/catalog.ts'
 import type { LabContentsDefinition } from '../../src/labs/lab.ts'
 import { formatTopicPath, isScenarioEntry, listEntriesOfTopic } from '../../src/labs/topics.ts'
 import { stripHeadlineMarkup } from '../../src/narration/story/keyStepClaims.ts'
+import { findOwnValuesPage } from '../../src/problems/ownValuesPages.ts'
 import { formatTitleWithTopic, type IndexedEntry } from './indexedEntry.ts'
 import { formatSlideKeywords } from './lectureEntries.ts'
 
@@ -67,7 +68,10 @@ export async function listTopicEntries(topic: CourseTopic): Promise<IndexedEntry
   const describePage = (id: string): IndexedEntry => {
     const { title, hint } = findById(pages, id) ?? { title: 'Experiments', hint: experimentsHint }
     const entry = describe(id === topic.live ? 'live' : 'page', title, `/${topic.lab}/${id}`, hint)
-    return { ...entry, about: [topic.exercises?.[id] && `${topic.exercises[id]} exercise homework calculate`] }
+    return {
+      ...entry,
+      about: [findOwnValuesPage(`${topic.lab}/${id}`) && 'enter your own exercise homework calculate'],
+    }
   }
   return [
     describe('topic', topic.title, formatTopicPath(topic), topic.description),

@@ -112,6 +112,8 @@ const ProblemExportDialog = lazyComponent(
   async () => (await import('./practice/export/ProblemExportDialog.tsx')).ProblemExportDialog,
 )
 
+const OwnLessonDialog = lazyComponent(async () => (await import('./own-system/OwnLessonDialog.tsx')).OwnLessonDialog)
+
 const CommonDialogs = lazyComponent(async () => (await import('./dialogs/CommonDialogs.tsx')).CommonDialogs)
 const COMMON_DIALOG_NAMES: readonly DialogName[] = [
   'help',
@@ -211,6 +213,7 @@ function AppShell() {
         {dialog === 'take-along' && <ExportDialog />}
         {dialog === 'export-lecture' && <LectureExportDialog />}
         {dialog === 'export-problems' && <ProblemExportDialog />}
+        {dialog === 'own-lesson' && <OwnLessonDialog />}
       </Suspense>
       <BackToLectureButton />
       <Suspense>{presenting && !isLecturePreviewIframe && <InkLayer />}</Suspense>

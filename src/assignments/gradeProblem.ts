@@ -3,6 +3,7 @@ import { fieldsOf } from '../engine/text/fields.ts'
 import { alignEntries, isEmptyEntry } from '../problems/entries.ts'
 import { loadProblemOfScreen } from '../problems/loadProblemOfScreen.ts'
 import {
+  formatPartValue,
   formatStudentAnswer,
   type GradedAnswerPart,
   gradeProblemAnswers,
@@ -71,8 +72,8 @@ function explainLostPart(
   entry: string | undefined,
   mark: GradedAnswerPart | undefined,
 ): PartFeedback {
-  const { label, expected, explanation } = part
-  const solution = `For “${label}”, the correct answer is ${formatStudentAnswer(expected)}`
+  const { label, explanation } = part
+  const solution = `For “${label}”, the correct answer is ${formatPartValue(part)}`
   if (entry === undefined) {
     const reason = `Your version of the problem did not ask for “${label}”.`
     return { reason, mistake: `“${label}” was not asked.`, isUndecided: true }

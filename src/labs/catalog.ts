@@ -23,8 +23,6 @@ export interface CourseTopic {
   readonly more?: Readonly<Record<string, readonly string[]>>
   /** The IDs of problem types, including those that exist only for the user's own values. */
   readonly problems?: readonly string[]
-  /** The pages on which users enter their own exercise, each with its subject. */
-  readonly exercises?: Readonly<Record<string, string>>
   /** From easy to hard. */
   readonly challenges?: readonly string[]
   /** The scenario in which the Practice part starts Predict mode. */
@@ -71,8 +69,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       ],
       'Comparisons and experiments': ['explore', 'history', 'experiments'],
     },
-    problems: ['quorum-overlap', 'quorum-stale-read', 'quorum-availability'],
-    exercises: { exercise: 'Quorum sizes and availability' },
+    problems: ['quorum-overlap', 'quorum-stale-read', 'quorum-pairs', 'quorum-availability'],
     challenges: ['quorum-challenge-stale', 'quorum-challenge-old-value', 'quorum-challenge-new-then-old'],
     predict: 'quorum-stale-read',
   },
@@ -113,8 +110,15 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       ],
       'Comparisons and experiments': ['lookup-success', 'variants', 'experiments'],
     },
-    problems: ['chord-owner', 'chord-fingers', 'chord-lookup', 'chord-join', 'consistent-hashing'],
-    exercises: { exercise: 'Chord ring', 'hashing-exercise': 'Consistent hashing' },
+    problems: [
+      'chord-owner',
+      'chord-fingers',
+      'chord-lookup',
+      'chord-join',
+      'chord-join-fingers',
+      'chord-fail',
+      'consistent-hashing',
+    ],
     challenges: [
       'chord-challenge-unheard',
       'chord-challenge-two-copies',
@@ -146,7 +150,6 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       'Comparisons and experiments': ['design', 'four', 'grain', 'sharing', 'experiments'],
     },
     problems: ['mesos-drf', 'mesos-offers'],
-    exercises: { exercise: 'Fair sharing (DRF)' },
     challenges: ['mesos-challenge-idle', 'mesos-challenge-starve'],
     predict: 'mesos-two-frameworks',
   },
@@ -189,8 +192,7 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       ],
       'Comparisons and experiments': ['scale-out', 'experiments'],
     },
-    problems: ['mapreduce-shuffle', 'mapreduce-network', 'mapreduce-crash'],
-    exercises: { exercise: 'MapReduce word count' },
+    problems: ['mapreduce-shuffle', 'mapreduce-network', 'mapreduce-crash', 'mapreduce-phases'],
     challenges: ['mapreduce-challenge-backup', 'mapreduce-challenge-again'],
     predict: 'mapreduce-word-count',
   },
@@ -213,7 +215,6 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
     live: 'hdfs-live',
     more: { 'Design decisions': ['blocks', 'scan', 'hdfs-disks', 'hdfs-standby'] },
     problems: ['hdfs-placement', 'hdfs-repair'],
-    exercises: { 'hdfs-exercise': 'HDFS blocks' },
     challenges: ['mapreduce-challenge-lost-block'],
     predict: 'mapreduce-hdfs-blocks',
     unlisted: ['mapreduce-hdfs-write'],

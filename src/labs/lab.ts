@@ -3,6 +3,7 @@ import type { Frame } from '../engine/record/frame.ts'
 import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { LabQuizQuestionLoader } from '../features/predict/question.ts'
 import type { LabContentForWhyPanel } from '../features/why/labExplanations.ts'
+import type { ProblemFieldTexts } from '../problems/definition.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StackLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
@@ -51,6 +52,14 @@ export interface LabPageProps {
   readonly runs?: LabPageEntry['runs']
 }
 
+/** The props of the tables below the answer to a problem with own values. */
+export interface WorkedTablesProps<Tables> {
+  /** The problem's `worked.tables`. */
+  readonly tables: Tables
+  /** Changes fields of the form, for a table in which the user can choose a value. */
+  onChange(texts: ProblemFieldTexts): void
+}
+
 /** A lab page that is not a step-by-step run, such as a comparison or an experiment. Its URL is `#/LAB/ID`. */
 export interface LabPageEntry {
   /** The page's segment in the URL. It must differ from every scenario name. */
@@ -60,7 +69,7 @@ export interface LabPageEntry {
   readonly hint: string
   /** Whether the page is a live system. Other pages cannot be embedded. */
   readonly isLive?: true
-  /** Loads the page's component. If omitted, the page shows `runs` side by side. */
+  /** Loads the page's component. If omitted, the page is a problem with own values, or shows `runs` side by side. */
   readonly load?: () => Promise<ComponentType<LabPageProps>>
   /**
    * The two runs to compare, as `/LAB/SCENARIO`. They may belong to different labs. Actions with the same `mark` value
@@ -109,6 +118,8 @@ export interface LabContents {
   readonly scenarios: readonly Pick<BuiltInScenario, 'name' | 'group' | 'isUnlisted'>[]
   /** The pages that are not runs. */
   readonly pages: readonly LabPageEntry[]
+  /** By the ID of a page with own values, loads the component that draws the `worked.tables` of its problems. */
+  readonly workedTables?: Readonly<Record<string, () => Promise<ComponentType<WorkedTablesProps<never>>>>>
   /** The file in `public/scenarios` that is the template for a user's new scenario. */
   readonly blankScenario: string
   /**

@@ -1,6 +1,7 @@
 import { findById } from '../engine/text/collections.ts'
+import { OWN_VALUES_PAGES } from '../problems/ownValuesPages.ts'
 import { COURSE_TOPICS } from './catalog.ts'
-import type { Lab, LabContents, LabContentsDefinition } from './lab.ts'
+import type { Lab, LabContents, LabContentsDefinition, LabPageEntry } from './lab.ts'
 import { isScenarioEntry, listEntriesOfTopic, listUnlistedScenariosOfTopic } from './topics.ts'
 
 const EXPERIMENTS_PAGE = {
@@ -19,11 +20,19 @@ function listScenariosOfLab(lab: string): LabContents['scenarios'] {
   })
 }
 
+const listOwnValuesPages = (lab: string): LabPageEntry[] =>
+  OWN_VALUES_PAGES.filter((page) => page.lab === lab).map((page) => ({
+    id: page.id,
+    title: `Own values: ${page.subject}`,
+    hint: 'Get a worked solution for your numbers',
+    loadThumbnail: async () => (await import('./drawOwnValuesThumbnail.tsx')).loadOwnValuesThumbnailDrawer(page),
+  }))
+
 function expandContents(lab: string, { experimentsHint: hint, pages, ...rest }: LabContentsDefinition): LabContents {
   return {
     ...rest,
     scenarios: listScenariosOfLab(lab),
-    pages: hint === undefined ? pages : [...pages, { ...EXPERIMENTS_PAGE, hint }],
+    pages: [...pages, ...listOwnValuesPages(lab), ...(hint === undefined ? [] : [{ ...EXPERIMENTS_PAGE, hint }])],
   }
 }
 

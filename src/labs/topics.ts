@@ -1,5 +1,6 @@
 import type { Scenario } from '../engine/scenario/scenario.ts'
-import { findById } from '../engine/text/collections.ts'
+import { findById, idsOfItems } from '../engine/text/collections.ts'
+import { OWN_VALUES_PAGES, type OwnValuesPage } from '../problems/ownValuesPages.ts'
 import { COURSE_TOPICS, type CourseTopic } from './catalog.ts'
 
 export const CORE_TOPICS = COURSE_TOPICS.filter(({ chapter }) => chapter !== undefined)
@@ -12,9 +13,14 @@ export const findTopicOfChapter = (id: string) => CORE_TOPICS.find(({ chapter })
 export const formatTopicPath = ({ id }: Pick<CourseTopic, 'id'>): string => `/topics/${id}`
 
 /** Returns the names of a topic's scenarios and the IDs of its pages, in the order of the topic's page. */
-export function listEntriesOfTopic({ lessons, live, more = {}, exercises = {}, challenges = [] }: CourseTopic) {
-  return [...lessons, ...(live ? [live] : []), ...Object.values(more).flat(), ...Object.keys(exercises), ...challenges]
+export function listEntriesOfTopic(topic: CourseTopic): string[] {
+  const { lessons, live, more = {}, challenges = [] } = topic
+  const ownValues = idsOfItems(listOwnValuesPagesOfTopic(topic))
+  return [...lessons, ...(live ? [live] : []), ...Object.values(more).flat(), ...ownValues, ...challenges]
 }
+
+export const listOwnValuesPagesOfTopic = ({ id }: CourseTopic): OwnValuesPage[] =>
+  OWN_VALUES_PAGES.filter(({ topic }) => topic === id)
 
 /** Returns the names of a topic's scenarios that no list of lessons offers. */
 export const listUnlistedScenariosOfTopic = ({ build, unlisted = [] }: CourseTopic): string[] => [
@@ -49,11 +55,3 @@ export function findCourseTopicOfScenario(
   const isOwnHdfsRun = lab === 'mapreduce' && builtInName === undefined && !config.input
   return isOwnHdfsRun ? findById(COURSE_TOPICS, 'hdfs') : findCourseTopic(lab, builtInName)
 }
-
-/** The pages on which users enter their own exercise. */
-export const EXERCISE_PAGES = COURSE_TOPICS.flatMap(({ lab, exercises = {} }) =>
-  Object.entries(exercises).map(([page, subject]) => ({ subject, lab, page })),
-)
-
-export const findExercisePage = (lab: string, page: string) =>
-  EXERCISE_PAGES.find((exercise) => exercise.lab === lab && exercise.page === page)

@@ -36,7 +36,7 @@ export async function loadAllProtocols(): Promise<void> {
 /** Returns a lab's protocol. Throws if the caller has not loaded it with `loadProtocol`. */
 export function getLoadedProtocol(lab: string): AnyProtocol {
   const protocol = loaded.get(lab)
-  if (protocol === undefined) throw new Error(`The protocol for the ${lab} lab is not loaded`)
+  if (protocol === undefined) throw new Error(`The protocol for the topic ${lab} is not loaded`)
   return protocol
 }
 

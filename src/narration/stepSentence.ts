@@ -6,6 +6,7 @@ import type { MessageRecord, Step } from '../engine/record/step.ts'
 import { type Sentence, type StepNote, sentenceToText } from '../engine/record/stepNote.ts'
 import type { ProtocolNarration, PseudocodeProcedure } from '../engine/run/protocol.ts'
 import { findById } from '../engine/text/collections.ts'
+import { notationOf } from './notationOf.ts'
 import { messageInSentence, nodeInSentence, say } from './sentence.ts'
 
 /** The parts of a protocol that the narration needs to describe messages and events. */
@@ -31,9 +32,9 @@ export function narrateStep<S>(step: Step<S>, protocol: NarratableProtocol, worl
   return [...says, '. It ', ...sends, '.']
 }
 
-/** Returns the narration as plain text, for the command line and the ARIA live region. */
+/** Returns the narration as plain text, for the command line and the ARIA live region. `world` gives its notation. */
 export function narrateStepAsText<S>(step: Step<S>, labels: NarratableProtocol, world?: World): string {
-  return sentenceToText(narrateStep(step, labels, world))
+  return sentenceToText(notationOf(labels, world ?? {}).writeSentence(narrateStep(step, labels, world)))
 }
 
 /** Returns the narration of a step's decision, without the messages that it sends and without a final period. */

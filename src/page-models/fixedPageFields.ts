@@ -1,5 +1,6 @@
 import type { TaskKeyStep } from '../engine/lecture/lectureKeyStep.ts'
 import { haveSameJsonText } from '../engine/text/canonical.ts'
+import { findOwnValuesPage, type OwnValuesPage } from '../problems/ownValuesPages.ts'
 import { PAGE_URL_PARSER_LOADERS } from './pageUrlCodecs.ts'
 
 /** Reads the values of a URL state that the task on this screen has no control for, by their names in a sentence. */
@@ -18,17 +19,28 @@ const FIXED_FIELDS_READERS: Readonly<Record<string, FixedFieldsReader>> = {
     const isAlone = show.modulo === false || show.ring === false
     return { section: part, 'number of keys': keys, seed, ...(isAlone && { 'selected key': selected }) }
   },
+  async 'chord/exercise'(urlState, { at }) {
+    const [rule, startRule] = [urlState, at].map((text) => new URLSearchParams(text).get('rule'))
+    return { 'routing to “only successors”': rule === 'successor' && startRule !== 'successor' }
+  },
   async 'mesos/design'(urlState, { show = {} }) {
     const { mesosDesignUrlCodec } = await import('./mesos/design/urlState.ts')
     const { readFixedDesignValues } = await import('./mesos/design/figureControls.ts')
     return readFixedDesignValues(mesosDesignUrlCodec.read(urlState), show)
   },
   async 'mapreduce/exercise'(urlState, { at }) {
-    const { wordCountExerciseUrlCodec } = await import('./mapreduce/word-count-exercise/wordCountExercise.ts')
-    const { words, partitioner } = wordCountExerciseUrlCodec.read(urlState)
-    // A task offers the other two partitioners, so a student can leave this one, but cannot choose it.
-    const isChosen = partitioner === 'text' && wordCountExerciseUrlCodec.read(at).partitioner !== 'text'
-    return { 'handling of case and punctuation': words, 'partitioner to “Hadoop Text hash”': isChosen }
+    const { loadOwnValuesForm } = await import('../problems/ownValuesForm.ts')
+    const { codec } = await loadOwnValuesForm(findOwnValuesPage('mapreduce/exercise') as OwnValuesPage)
+    const [{ question, typed }, start] = [codec.read(urlState), codec.read(at).typed]
+    // If the task leaves `words` open, it follows the splits that the student types.
+    const words = start.words === undefined ? typed.words === 'asTheyStand' : (typed.words ?? start.words)
+    return {
+      question,
+      'handling of case and punctuation': words,
+      'range boundaries': typed.boundaries ?? '',
+      // A task offers the other two partitioners, so a student can leave this one, but cannot choose it.
+      'partitioner to “Hadoop Text hash”': typed.partitioner === 'text' && start.partitioner !== 'text',
+    }
   },
   async 'mapreduce/hdfs-disks'(urlState, { at, task }) {
     const { diskFailuresUrlCodec } = await import('./hdfs/diskFailures.ts')

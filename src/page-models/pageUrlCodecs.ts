@@ -1,6 +1,10 @@
 import type { UrlCodec } from '../engine/text/urlCodec.ts'
+import { nameOwnValuesPage, OWN_VALUES_PAGES, type OwnValuesPage } from '../problems/ownValuesPages.ts'
 
 type UrlParser = Pick<UrlCodec<unknown>, 'parse'>
+
+const loadOwnValuesCodec = async (page: OwnValuesPage): Promise<UrlParser> =>
+  (await (await import('../problems/ownValuesForm.ts')).loadOwnValuesForm(page)).codec
 
 /** The URL format of each page that can have a graded task, as `LAB/PAGE`. Each loads on demand. */
 export const PAGE_URL_PARSER_LOADERS: Readonly<Record<string, () => Promise<UrlParser>>> = {
@@ -20,13 +24,6 @@ export const PAGE_URL_PARSER_LOADERS: Readonly<Record<string, () => Promise<UrlP
   'tiers/deluge': async () => (await import('./tiers/data-growth/urlState.ts')).dataGrowthUrlCodec,
   'tiers/rent': async () => (await import('./tiers/own-or-rent/urlState.ts')).ownOrRentUrlCodec,
   'tiers/stacks': async () => (await import('./tiers/software-stacks/urlState.ts')).softwareStacksUrlCodec,
-  'chord/exercise': async () => (await import('./chord/ring-exercise/exerciseForm.ts')).chordExerciseUrlCodec,
-  'chord/hashing-exercise': async () =>
-    (await import('./chord/hashing-exercise/hashingInput.ts')).hashingExerciseUrlCodec,
-  'quorum/exercise': async () => (await import('./quorum/exercise/exerciseState.ts')).quorumExerciseUrlCodec,
-  'mesos/exercise': async () => (await import('./mesos/drf-exercise/drfInput.ts')).drfExerciseUrlCodec,
-  'mapreduce/exercise': async () =>
-    (await import('./mapreduce/word-count-exercise/wordCountExercise.ts')).wordCountExerciseUrlCodec,
-  'mapreduce/hdfs-exercise': async () => (await import('./hdfs/write-exercise/settings.ts')).hdfsExerciseUrlCodec,
+  ...Object.fromEntries(OWN_VALUES_PAGES.map((page) => [nameOwnValuesPage(page), () => loadOwnValuesCodec(page)])),
   'mapreduce/hdfs-live': async () => (await import('./hdfs/live/failureRound.ts')).failureRoundUrlCodec,
 }

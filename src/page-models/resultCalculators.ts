@@ -1,4 +1,5 @@
 import type { RunResultSnapshot } from '../engine/run/resultSnapshot.ts'
+import { nameOwnValuesPage, OWN_VALUES_PAGES, type OwnValuesPage } from '../problems/ownValuesPages.ts'
 import type { LiveTopicId } from './live/liveTopic.ts'
 
 /** Computes the results that a page shows for a URL state. A lecture's headlines are checked against these results. */
@@ -6,6 +7,12 @@ export type PageResultsCalculator = (urlState: string) => Promise<RunResultSnaps
 
 const loadLiveCalculator = async (topic: LiveTopicId): Promise<PageResultsCalculator> =>
   (await import('./live/pageResults.ts')).createLivePageResultsCalculator(topic)
+
+async function loadOwnValuesCalculator(page: OwnValuesPage): Promise<PageResultsCalculator> {
+  const { computeOwnValuesResults, loadOwnValuesForm } = await import('../problems/ownValuesForm.ts')
+  const form = await loadOwnValuesForm(page)
+  return async (urlState) => computeOwnValuesResults(form, urlState)
+}
 
 /** The pages that a lecture can show, as `LAB/PAGE`. Each loads on demand. */
 export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Promise<PageResultsCalculator>>> = {
@@ -35,16 +42,8 @@ export const PAGE_RESULTS_CALCULATOR_LOADERS: Readonly<Record<string, () => Prom
   'tiers/rent': async () => (await import('./tiers/own-or-rent/pageResults.ts')).computeOwnOrRentPageResults,
   'tiers/stacks': async () => (await import('./tiers/software-stacks/pageResults.ts')).computeSoftwareStacksPageResults,
 
-  // Exercises with the user's own numbers
-  'chord/exercise': async () => (await import('./chord/ring-exercise/pageResults.ts')).computeChordExercisePageResults,
-  'chord/hashing-exercise': async () =>
-    (await import('./chord/hashing-exercise/pageResults.ts')).computeHashingExercisePageResults,
-  'quorum/exercise': async () => (await import('./quorum/exercise/pageResults.ts')).computeQuorumExercisePageResults,
-  'mesos/exercise': async () => (await import('./mesos/drf-exercise/pageResults.ts')).computeDrfExercisePageResults,
-  'mapreduce/exercise': async () =>
-    (await import('./mapreduce/word-count-exercise/pageResults.ts')).computeWordCountExercisePageResults,
-  'mapreduce/hdfs-exercise': async () =>
-    (await import('./hdfs/write-exercise/pageResults.ts')).computeHdfsExercisePageResults,
+  // Problems with the user's own values
+  ...Object.fromEntries(OWN_VALUES_PAGES.map((page) => [nameOwnValuesPage(page), () => loadOwnValuesCalculator(page)])),
 
   // Live systems
   'chord/live': () => loadLiveCalculator('chord'),

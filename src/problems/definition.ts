@@ -1,12 +1,12 @@
 import { createRecord } from '../engine/text/collections.ts'
 import { thrownErrorMessage } from '../engine/text/errorMessage.ts'
 import type { ParsedInput } from '../engine/text/parsedInput.ts'
-import { parsePastedInteger } from '../engine/text/pastedList.ts'
+import { type IntegerRange, parsePastedInteger } from '../engine/text/pastedList.ts'
 import type { PracticeProblem, ProblemType } from './problem.ts'
 import type { ProblemRandomGenerator } from './problemRandom.ts'
 
-/** One input of an exercise. Its name is part of the exercise's URL, so it must never change. */
-interface ProblemField {
+/** One input of a form. Its name is part of URLs and lecture files, so it must never change. */
+export interface ProblemField {
   readonly label: string
   /** The width in pixels. */
   readonly width?: number
@@ -14,8 +14,16 @@ interface ProblemField {
   readonly lines?: number
   /** Makes the field a choice. Maps each value to its label. */
   readonly options?: Readonly<Record<string, string>>
+  /** Makes the field a small whole number with minus and plus buttons. */
+  readonly range?: IntegerRange
+  /** The text if stored values lack the field, because it is newer than they are. */
+  readonly fallback?: string
   /** The field that defines the names in this field, such as the events of a diagram. */
   readonly refersTo?: string
+  /** Hides the field in a task and in a chapter, which have little space. */
+  readonly isAdvanced?: true
+  /** The options that a task and a chapter hide, unless one of them is chosen. */
+  readonly advancedOptions?: readonly string[]
   /** Hides the field while the other fields give it no meaning. */
   isHidden?(texts: ProblemFieldTexts): boolean
 }
@@ -26,12 +34,31 @@ export type ProblemFieldTexts = Readonly<Record<string, string>>
 /** A problem without the type and the seed that identify it. */
 export type SolvedProblem = Omit<PracticeProblem, 'type' | 'seed'>
 
-interface TypedValuesSolver<Given = unknown> {
+/** The fields in which the user enters a value, such as a system or the given values of a problem. */
+export interface FormDefinition<Value = unknown> {
   readonly fields: Readonly<Record<string, ProblemField>>
   /** Explains the syntax of the fields, if their labels and the example do not. */
   readonly help?: string
-  /** Reads typed values. It refuses values that `solve` cannot handle. */
-  parse(fields: ProblemFieldReader): Given
+  /** The texts that the form starts with. */
+  readonly example?: ProblemFieldTexts
+  /** Returns texts that fit the typed ones, for the fields that the user has not edited. They replace the example. */
+  propose?(typed: ProblemFieldTexts): ProblemFieldTexts
+  /**
+   * Returns the texts of the system's fields that this form has replaced with its own, as DRF's totals replace the agents.
+   * @param known the texts of a system that the user has entered. They are kept if they agree with the form.
+   */
+  completeSystem?(texts: ProblemFieldTexts, known: ProblemFieldTexts): ProblemFieldTexts
+  /** Reads typed values. It refuses values that cannot be simulated. */
+  parse(fields: ProblemFieldReader): Value
+}
+
+/** The reason why a form has no value. `field` is absent if the error is not about one field. */
+export interface FormFailure {
+  readonly error?: string
+  readonly field?: string
+}
+
+interface TypedValuesSolver<Given = unknown> extends FormDefinition<Given> {
   /** Runs the simulator. An error that it throws is shown to the user. Typed values have no seed. */
   solve(given: Given, seed?: number): SolvedProblem
 }
@@ -44,10 +71,7 @@ export interface ProblemDefinition<Given = unknown> extends TypedValuesSolver<Gi
 }
 
 /** A form for the user's own values. */
-export interface ExerciseDefinition<Given = unknown> extends TypedValuesSolver<Given> {
-  /** The texts that the form starts with. */
-  readonly example: ProblemFieldTexts
-}
+export type ExerciseDefinition<Given = unknown> = TypedValuesSolver<Given>
 
 /** An entry in the Practice page's list. Without `load`, it has no generated problems. */
 export interface ExerciseType extends Omit<ProblemType, 'load'>, Partial<Pick<ProblemType, 'load'>> {
@@ -100,7 +124,7 @@ export function formatProblemFields<Given>(definition: ProblemDefinition<Given>,
  * to those rows are cleared too. They would cause errors, or silently become part of the user's exercise.
  */
 export function changeExerciseField(
-  { fields, example }: ExerciseDefinition,
+  { fields, example = {} }: FormDefinition,
   texts: ProblemFieldTexts,
   name: string,
   text: string,
@@ -113,17 +137,44 @@ export function changeExerciseField(
   return { ...texts, ...createRecord(cleared, () => ''), [name]: text }
 }
 
-/** Solves typed values, or says why it cannot. `field` is absent if the error is not about one field. */
-export function solveTypedProblem(
-  definition: TypedValuesSolver,
+/** Returns the text of each field: the typed one, or else a proposal that fits the typed ones, or else the example. */
+export function fillFields({ fields, example, propose }: FormDefinition, typed: ProblemFieldTexts): ProblemFieldTexts {
+  const texts = { ...example, ...propose?.(typed), ...typed }
+  return createRecord(Object.keys(fields), (name) => texts[name] ?? fields[name]?.fallback ?? '')
+}
+
+/** Adds the fields that stored values lack. An example must not become part of a teacher's problem. */
+export const withFallbackTexts = ({ fields }: FormDefinition, texts: ProblemFieldTexts): ProblemFieldTexts => ({
+  ...Object.fromEntries(
+    Object.entries(fields).flatMap(([name, { fallback }]) => (fallback === undefined ? [] : [[name, fallback]])),
+  ),
+  ...texts,
+})
+
+/** Reads typed values, or says why it cannot. */
+export function readForm<Value>(
+  form: FormDefinition<Value>,
   texts: ProblemFieldTexts,
-): { readonly problem?: SolvedProblem; readonly error?: string; readonly field?: string } {
-  const reader = new ProblemFieldReader(texts)
+): FormFailure & { readonly value?: Value } {
+  const reader = new ProblemFieldReader(withFallbackTexts(form, texts))
   try {
-    for (const [name, { options }] of Object.entries(definition.fields))
-      if (options && !Object.hasOwn(options, texts[name] ?? '')) reader.refuse(name, 'Choose one of the options.')
-    return { problem: definition.solve(definition.parse(reader)) }
+    for (const [name, { options }] of Object.entries(form.fields))
+      if (options && !Object.hasOwn(options, reader.texts[name] ?? ''))
+        reader.refuse(name, 'Choose one of the options.')
+    return { value: form.parse(reader) }
   } catch (error) {
     return { error: thrownErrorMessage(error), ...(error instanceof ProblemFieldError && { field: error.field }) }
   }
+}
+
+/** Solves typed values, or says why it cannot. */
+export function solveTypedProblem(
+  definition: TypedValuesSolver,
+  texts: ProblemFieldTexts,
+): FormFailure & { readonly problem?: SolvedProblem } {
+  const { value, ...failure } = readForm(
+    { fields: definition.fields, parse: (fields) => definition.solve(definition.parse(fields)) },
+    texts,
+  )
+  return value ? { problem: value } : failure
 }

@@ -6,6 +6,7 @@ import {
   type ProblemPartValue,
   roundHalfUpToDigits,
   type SubmittedProblemAnswers,
+  withPrefixOfPart,
 } from './problem.ts'
 
 export interface GradedAnswerPart {
@@ -34,6 +35,10 @@ export const parseStudentAnswers = (
 export function formatStudentAnswer(value: ProblemPartValue): string {
   return typeof value === 'object' ? value.join(', ') || 'none' : String(value)
 }
+
+/** Formats the right answer of a part, or another value of it, in the problem's notation. */
+export const formatPartValue = (part: ProblemPart, value = part.expected): string =>
+  withPrefixOfPart(part, formatStudentAnswer(value))
 
 export function isExpectedValue(
   { input, expected }: Pick<ProblemPart, 'input' | 'expected'>,

@@ -8,6 +8,7 @@ import { findLastAmbiguousNumber, type NumberNotation, replaceAmbiguousNumber } 
 import { normalizeCurrency, toLowerCaseExceptOtherUnits } from './entryUnits.ts'
 import { EntryWords } from './entryWords.ts'
 import type { NumericPartInput, ProblemPart, ProblemPartValue } from './problem.ts'
+import { withPrefixOfPart } from './problem.ts'
 import { isPercentage, isUnitSymbol } from './quantity.ts'
 
 /** One meaning of an ambiguous number. */
@@ -137,5 +138,5 @@ export function formatValueWithUnit({ input }: Pick<ProblemPart, 'input'>, value
     return unit === '%' ? `${value}%` : isUnitSymbol(unit) ? `${value} ${unit}` : formatCount(value, unit)
   const values = [value].flat()
   if (values.length === 0) return 'none'
-  return `${name ? `${name}${values.length > 1 ? 's' : ''} ` : ''}${values.join(', ')}`
+  return `${name ? `${name}${values.length > 1 ? 's' : ''} ` : ''}${withPrefixOfPart({ input }, values.join(', '))}`
 }

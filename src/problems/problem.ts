@@ -1,3 +1,5 @@
+import type { Sentence } from '../engine/record/stepNote.ts'
+import type { RunResultSnapshot } from '../engine/run/resultSnapshot.ts'
 import type { ProblemFigure } from './figure.ts'
 import { PERCENT, type Quantity } from './quantity.ts'
 
@@ -21,6 +23,8 @@ export interface NumericPartInput extends Quantity {
   readonly mayBeFraction?: boolean
   /** Whether nobody writes the set as an interval, so that "[34, 38]" has two items. */
   readonly isNeverInterval?: boolean
+  /** The letter before each number of the right answer, as in "N80". */
+  readonly prefix?: string
   /** Says what to type, if the first of `names` or `units` does not. */
   readonly advice?: string
 }
@@ -29,6 +33,10 @@ export interface NumericPartInput extends Quantity {
 type ProblemPartInput = NumericPartInput | { readonly kind: 'choice'; readonly options: readonly string[] }
 
 export const createNumberInput = (quantity: Quantity): NumericPartInput => ({ kind: 'number', ...quantity })
+
+/** Writes the numbers of a text with the part's prefix, as in "N80". */
+export const withPrefixOfPart = ({ input }: Pick<ProblemPart, 'input'>, text: string): string =>
+  input.kind !== 'choice' && input.prefix ? text.replace(/\d+/g, `${input.prefix}$&`) : text
 
 /** Rounds a half up, as people do, even if its floating-point value is slightly too small. */
 export const roundHalfUpToDigits = (value: number, significantDigits: number): number =>
@@ -84,6 +92,18 @@ export interface ProblemPart {
   readonly findStepOfMistake?: (value: ProblemPartValue) => string | undefined
 }
 
+/** The whole answer to a problem with own values. */
+interface WorkedSolution {
+  /** The answer in one sentence. A string has the markup of a key step's headline. */
+  readonly headline: Sentence | string
+  /** The values that a lecture's checks and goals can name. Stored lectures depend on the names. */
+  readonly results?: RunResultSnapshot
+  /** The data of the lab's worked tables. Without it, the page lists the parts with their explanations. */
+  readonly tables?: unknown
+  /** Whether the tables take the whole width. The problem's figure then appears only beside an attempt. */
+  readonly hidesFigure?: true
+}
+
 /** One practice problem. A type and a seed determine it, in this and all later releases. */
 export interface PracticeProblem {
   readonly type: string
@@ -115,6 +135,7 @@ export interface PracticeProblem {
   /** The heading of the list of parts, such as "Finger table of node 42". */
   readonly partsTitle: string
   readonly parts: readonly ProblemPart[]
+  readonly worked?: WorkedSolution
   /**
    * For a version of an own problem that asked other parts, returns the position that each current part had in it, or
    * -1 if the part was not asked. Returns undefined for a seed with other values.

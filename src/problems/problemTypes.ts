@@ -21,13 +21,13 @@ function defineType(
     const { formatProblemFields } = await import('./definition.ts')
     const [definition] = await Promise.all([loadDefinition(), prepareTypedValues?.()])
     const given = definition.generate(createProblemRandomGenerator(id, EXAMPLE_SEED))
-    return { ...definition, example: formatProblemFields(definition, given) }
+    return { example: formatProblemFields(definition, given), ...definition }
   }
   return { id, topic, title, load, loadDefinition, loadExercise }
 }
 
 /** Typed range boundaries run as a partition function in the sandbox. */
-const loadSandboxForRanges = async () =>
+export const loadSandboxForRanges = async () =>
   (await import('../protocols/mapreduce/user-functions/sandbox.ts')).loadMapReduceSandbox()
 
 /** The types of practice problems, in the order of the Practice page. */

@@ -26,7 +26,8 @@ function presenterZoom(): number {
 /** Returns the scale of the page's content: 1 normally, or a factor that fits the window in presenter mode. */
 export function usePresenterZoom(): number {
   const presenting = useIsPresenting()
-  const zoom = useSyncExternalStore(subscribe, presenterZoom)
+  // The build draws thumbnails without a window.
+  const zoom = useSyncExternalStore(subscribe, presenterZoom, () => 1)
   return presenting ? zoom : 1
 }
 

@@ -1,5 +1,5 @@
 /** @module-tag slow */
-import { readFileSync } from 'node:fs'
+import { readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import {
@@ -23,6 +23,7 @@ import {
   usesNodeOnlyInTheCommandLine,
 } from './rules.ts'
 import { isFile, listSourceFiles, readAllSources, readSource } from './sources.ts'
+import { hasAuthorWord, PATHS_FOR_AUTHORS } from './studentWords.ts'
 
 const sources = readAllSources()
 const imports = sources.flatMap((source) => source.imports)
@@ -232,4 +233,34 @@ test('the modules of the PySpark runtime have no import cycles, not even for typ
   )
   expect(edges.length).toBeGreaterThan(20)
   expect(findImportCycles(edges)).toEqual([])
+})
+
+describe('students do not meet the words stop, screen, key step, lab, exercise and branch', () => {
+  test.each([
+    ['Show all stops', true],
+    ['Open in the lab', true],
+    ['Branch {} of {}', true],
+    ['Screen ', true],
+    ['Stop this node', false],
+    ['Blank the screen', false],
+  ])('“%s” has such a word: %s', (text, expected) => {
+    expect(hasAuthorWord(text)).toBe(expected)
+  })
+
+  test('in the texts of the source', () => {
+    const found = sources
+      .filter(({ path }) => !PATHS_FOR_AUTHORS.some((start) => path.startsWith(start)))
+      .flatMap(({ path, texts }) => texts.filter(hasAuthorWord).map((text) => `${path}: ${text}`))
+    expect(found).toEqual([])
+  })
+
+  test.each(readdirSync('public/lectures').filter((file) => file.endsWith('.json')))('in %s', (file) => {
+    const texts: string[] = []
+    JSON.parse(readFileSync(`public/lectures/${file}`, 'utf8'), (key, value: unknown) => {
+      // Speaker notes are for the teacher.
+      if (typeof value === 'string' && key !== 'notes' && value.includes(' ')) texts.push(value)
+      return value
+    })
+    expect(texts.filter(hasAuthorWord)).toEqual([])
+  })
 })

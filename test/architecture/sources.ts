@@ -24,6 +24,8 @@ export interface Source {
   escapes: string[]
   /** The fields that hold narration, such as `says` in `{ says: ['Node 58 crashes'] }`. */
   narrationFields: string[]
+  /** The strings and JSX texts that can be prose. `{}` marks a value in a template. */
+  texts: string[]
   /** Whether importing the file calls a `subscribe` method. */
   subscribesOnImport: boolean
 }
@@ -122,6 +124,18 @@ function narrationFieldIn(node: Node): string | undefined {
   return nameOf((node.properties as Node[]).find(isNarration)?.key)
 }
 
+/** A single lowercase word is a name in code, unless it is the noun of a count. */
+function proseIn(node: Node): string | undefined {
+  if (node.type === 'JSXText') return String(node.value).replaceAll(/\s+/g, ' ')
+  if (node.type === 'CallExpression' && nameOf(node.callee)?.startsWith('formatCount'))
+    return `{} ${literalOf((node.arguments as unknown[])[1]) ?? ''}`
+  const text =
+    node.type === 'TemplateLiteral'
+      ? (node.quasis as Node[]).map(({ value }) => (value as { raw: string }).raw).join('{}')
+      : literalOf(node)
+  return text !== undefined && /^[A-Z]|\s/.test(text) ? text : undefined
+}
+
 const isFunction = ({ type }: Node) => /^(Arrow)?Function(Declaration|Expression)$/.test(type)
 
 const isSubscription = ({ type, callee }: Node) =>
@@ -137,6 +151,7 @@ export function readSource(path: string, text: string): Source {
     impurities: [],
     escapes: [],
     narrationFields: [],
+    texts: [],
     subscribesOnImport: nodesIn(body, isFunction).some(isSubscription),
   }
   for (const node of nodesIn(program)) {
@@ -152,6 +167,8 @@ export function readSource(path: string, text: string): Source {
     if (impurity) source.impurities.push(impurity)
     const narrationField = narrationFieldIn(node)
     if (narrationField) source.narrationFields.push(narrationField)
+    const prose = proseIn(node)
+    if (prose) source.texts.push(prose)
     if (node.type === 'TSAnyKeyword') source.escapes.push('any')
     // `Object(x)` has the type `any`.
     if (node.type === 'CallExpression' && (node.callee as Node).name === 'Object') source.escapes.push('Object(…)')

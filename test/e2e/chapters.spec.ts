@@ -5,6 +5,7 @@ import { CHAPTER_IDS, publicLecture } from '../support/lectures.ts'
 import { common } from './locators/common.ts'
 import { challenge } from './locators/exercises.ts'
 import { exporting } from './locators/exporting.ts'
+import { home } from './locators/home.ts'
 import { live } from './locators/live.ts'
 import { mesos } from './locators/mesos.ts'
 import { lecture, speakerView } from './locators/presenting.ts'
@@ -565,4 +566,17 @@ test('after the last stop, studying continues at the first stop that was skipped
   await expectPosition(page, '2.1')
   await open(page, `${overview}/study`)
   await expectPosition(page, '1.0')
+})
+
+test('a chapter has the same length on every page', async ({ page }) => {
+  const stops = await stopsOf('chapter-chord')
+  await openAsUser(page, '#/chapter-chord')
+  await expect(study.length(page, stops.length)).toBeVisible()
+  await openAsUser(page, `#/chapter-chord/study/${stops[2].id}/2`)
+  await expect(study.counter(study.footer(page), 3, stops.length)).toBeVisible()
+  await openAsUser(page, '#/')
+  await expect(study.counter(home.topicCard(page, 'chord'), 3, stops.length)).toBeVisible()
+  await expect(study.length(page, stops.length)).toBeVisible()
+  await openAsUser(page, '#/topics/chord')
+  await expect(study.length(page, stops.length)).toBeVisible()
 })

@@ -4,7 +4,6 @@ import { common } from './locators/common.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { scenarios } from './locators/scenarios.ts'
 import { expect, expectInvariant, open, test } from './support/fixtures.ts'
-import { openNewScenario } from './support/header.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
@@ -13,8 +12,7 @@ const NEW_TITLE = 'Two nodes'
 test('a user builds a new ring on the page, renames it and reloads it', async ({ page }) => {
   await loadProtocol('chord')
   const { title } = publicScenario('chord-new')
-  await open(page, '#/chord/chord-join-50')
-  await openNewScenario(page)
+  await open(page, '#/chord/chord-new')
   await expect(scenarios.emptyRing(page)).toBeVisible()
   await expect(scenarios.picker(page, title)).toHaveText(title)
   await actions.addNode(page).click()

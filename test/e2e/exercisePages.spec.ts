@@ -37,7 +37,7 @@ test('an invalid entry keeps the last answer, and Back returns from the run to t
   await expect(owners).toHaveText(['Y', 'X'])
   await exercisePages.stepThrough(page).click()
   await expect(page.locator('[data-stage] [data-node="60"]').first()).toBeVisible()
-  await exercisePages.backToExercise(page).click()
+  await practice.backToProblem(page).click()
   await expect(exercisePages.keys(page)).toHaveValue('38, 120')
 
   await test.step('a pasted numbered list has no entries for its numbering', async () => {
@@ -54,6 +54,7 @@ test('an invalid entry keeps the last answer, and Back returns from the run to t
 test('"Let me try first" keeps the values, marks an attempt, and survives a reload', async ({ page }) => {
   await open(page, '#/mapreduce/exercise')
   await exercisePages.splits(page).fill('car car river\ncar')
+  await exercisePages.chooseQuestion(page, 'Shuffle')
   await exercisePages.tryFirst(page).click()
   const answers = page.locator('[data-expected]')
   await expect(practice.fields(page)).toHaveCount(4)
@@ -71,9 +72,9 @@ test('"Let me try first" keeps the values, marks an attempt, and survives a relo
   await expect(exercisePages.keyToFollow(page)).toHaveAccessibleDescription(/car/)
   await exercisePages.keyToFollow(page).fill('river')
   await exercisePages.showAnswer(page).click()
-  await expect(page).toHaveURL(/key=river.*try=0/)
+  await expect(page).toHaveURL(/key=river$/)
   await page.reload()
-  await expect(exercisePages.mapTasks(page)).toHaveValue('car car river\ncar')
+  await expect(exercisePages.splits(page)).toHaveValue('car car river\ncar')
   await expect(answers).toHaveText(['1', '1', '1', '1'])
 })
 
@@ -106,14 +107,16 @@ test.describe('own values in an assignment', () => {
     const dialog = page.getByRole('dialog')
     await ownProblem.type(dialog).selectOption('chord-owner')
     await ownProblem.keys(dialog).fill('alpha = 10')
-    await ownProblem.addAnother(dialog).click()
+    await expect(ownProblem.addSolution(dialog)).toHaveCount(0)
+    await ownProblem.addQuestion(dialog).click()
     await ownProblem.type(dialog).selectOption('chord-join')
     await ownProblem.keys(dialog).fill('3, 6, 7, 8')
     await ownProblem.joins(dialog).fill('7')
     await ownProblem.onlyMovedKeys(dialog).click()
     const wording = 'Which keys move?'
     await ownProblem.task(dialog).fill(wording)
-    await ownProblem.add(dialog).click()
+    await ownProblem.addQuestion(dialog).click()
+    await ownProblem.done(dialog).click()
     const preview = page.frameLocator('iframe').first()
     await expect(preview.locator('[data-problem^="chord-join/"]')).toContainText(wording)
     await expect(preview.locator('[data-problem-part]')).toHaveCount(1)

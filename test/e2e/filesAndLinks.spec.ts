@@ -185,7 +185,12 @@ test('changing a parameter edits the scenario, and Back restores the original wi
   await expect.poll(() => page.evaluate(() => location.hash)).toBe(link)
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   // The node identifiers would not fit in fewer bits.
-  await changeSettings(page, () => expect(parameters.decreaseBits(page)).toBeDisabled())
+  await changeSettings(page, async () => {
+    await parameters.decreaseBits(page).click()
+    await expect(parameters.bits(page)).toHaveAttribute('aria-invalid', 'true')
+    await page.keyboard.press('Escape')
+  })
+  await expect(common.branchMenu(page, 2, 2)).toBeVisible()
 })
 
 test('a link with a percent-encoded # opens the right step if the server responds with 404.html', async ({

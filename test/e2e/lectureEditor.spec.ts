@@ -6,7 +6,7 @@ import { LECTURE_LIMITS } from '../../src/engine/lecture/lectureSchema.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { exporting } from './locators/exporting.ts'
-import { EDITED_STOP_SUFFIX, editor } from './locators/lectureEditor.ts'
+import { editor } from './locators/lectureEditor.ts'
 import { keySteps, lecture } from './locators/presenting.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -115,7 +115,7 @@ for (const [name, input] of Object.entries({ mouse, keyboard })) {
         await input.press(editor.add(page))
         await input.choose(editor.addStopItem(page))
         await input.type(editor.stopSearch(page), search)
-        await input.press(editor.stopChoices(page).first().getByRole('button'))
+        await input.press(editor.stopChoices(page).getByRole('button').first())
         await expect(editor.add(page)).toBeFocused()
       }
     })
@@ -247,7 +247,7 @@ test('the Share menu adds a step of a branch and the settings of a page', async 
   const [branch, labPage] = (await savedLecture(page)).sections[0].stops
   expect(branch.scenario.actions.at(-1)).toMatchObject({ do: 'crash', node: 58 })
   expect(branch.beats[0].check).toContainEqual({ path: 'nodes.58.alive', equals: false })
-  expect(branch.title).toMatch(EDITED_STOP_SUFFIX)
+  expect(branch.title).toMatch(editor.titleOfCrashedRun(58))
   await expect(editor.row(page, branch.title).locator('svg').first()).toBeVisible()
   expect(labPage.page).toBe('tiers/deluge')
   await editor.row(page, branch.title).click()

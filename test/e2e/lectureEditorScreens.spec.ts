@@ -2,8 +2,8 @@ import { readFile } from 'node:fs/promises'
 import type { Locator, Page } from '@playwright/test'
 import { LECTURE_SCREEN_LIMITS } from '../../src/engine/lecture/keyStepSchema.ts'
 import { LECTURE_SCHEMA_VERSION } from '../../src/engine/lecture/lecture.ts'
-import { EXERCISE_PAGES } from '../../src/labs/topics.ts'
 import { checkLectureClaims } from '../../src/page-models/checkLecture.ts'
+import { locateProblemType, nameOwnValuesPage } from '../../src/problems/ownValuesPages.ts'
 import { readLectureText } from '../support/lectures.ts'
 import { publicText } from '../support/scenarios.ts'
 import { chordExercise, dht } from './locators/chord.ts'
@@ -13,6 +13,7 @@ import { editor } from './locators/lectureEditor.ts'
 import { hdfsExercise } from './locators/mapreduce.ts'
 import { drfExercise } from './locators/mesos.ts'
 import { questionEditor } from './locators/ownQuestions.ts'
+import { ownProblem } from './locators/practice.ts'
 import { quorumExercise } from './locators/quorum.ts'
 import { teachPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -62,6 +63,14 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
   let actions = 0
   const click = (control: Locator) => control.click().then(() => actions++)
   const fill = (field: Locator, text: string) => field.fill(text).then(() => actions++)
+  const types = [
+    'quorum-overlap',
+    'chord-join',
+    'consistent-hashing',
+    'mesos-drf',
+    'mapreduce-shuffle',
+    'hdfs-placement',
+  ]
   const numbers: (readonly [Locator, string])[][] = [
     [[quorumExercise.replicas(page), '7']],
     [
@@ -83,13 +92,16 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
   await click(teachPage.open(page))
   await click(editor.newLectureItem(page))
   await fill(editor.lectureTitle(page), 'Week 5')
-  const sentences: string[] = []
-  for (const [i, { subject }] of EXERCISE_PAGES.entries()) {
-    await click(editor.addExercise(page, subject))
+  await click(editor.add(page))
+  await click(ownProblem.menuItem(page))
+  for (const [i, type] of types.entries()) {
+    await ownProblem.type(page).selectOption(type)
+    actions++
     for (const [field, text] of numbers[i]) await fill(field, text)
-    sentences.push(await plainNarration(page).textContent())
-    await click(editor.addThisStep(page))
+    await click(ownProblem.addSolution(page))
+    await expect(ownProblem.added(page)).toBeVisible()
   }
+  await click(ownProblem.done(page))
   await click(editor.add(page))
   await click(editor.addTextItem(page))
   await fill(editor.headline(page), 'Summary')
@@ -120,15 +132,14 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
   expect(actions).toBeLessThanOrEqual(MAX_ACTIONS)
   const { stops } = lecture.sections[0]
   expect(stops.map((stop) => stop.page ?? stop.text)).toEqual([
-    ...EXERCISE_PAGES.map(({ lab, page }) => `${lab}/${page}`),
+    ...types.map((type) => nameOwnValuesPage(locateProblemType(type).page)),
     true,
     true,
   ])
-  for (const [i, sentence] of sentences.entries()) {
+  for (const i of types.keys()) {
     const [{ at, claim, check }] = stops[i].beats
     for (const [, text] of numbers[i]) expect(decodeURIComponent(at)).toContain(text.match(/\d+|rose/)[0])
     expect(claim).toContain('*')
-    expect(claim.replaceAll('*', '')).toBe(sentence)
     expect(check).not.toEqual([])
   }
   expect(stops[6].beats[0].body.list).toHaveLength(2)
@@ -137,7 +148,7 @@ test(`six stops with one's own numbers, a text screen and a question take at mos
   await expect(editor.drawnThumbnails(page)).toHaveCount(6)
   await expectNoViolations(page, 'the form of a question')
   await editor.row(page, stops[0].title).click()
-  await expect(plainNarration(editor.preview(page))).toHaveText(sentences[0])
+  await expect(plainNarration(editor.preview(page))).toHaveText(stops[0].beats[0].claim.replaceAll('*', ''))
 })
 
 test('a text screen gets code and an image, and a large image is scaled down', async ({ page }) => {
@@ -247,7 +258,7 @@ test('the Add menu adds a practice problem and a live system', async ({ page }) 
   await editor.seed(page).fill('48x21')
   await add(page, editor.addLiveItem)
   await expect(editor.stopChoices(page)).toHaveCount(5)
-  await editor.stopChoices(page).first().getByRole('button').click()
+  await editor.stopChoices(page).getByRole('button').first().click()
   await expect(editor.outline(page)).toHaveCount(3)
   await page.reload()
   expect(await savedStops(page)).toMatchObject([

@@ -10,7 +10,7 @@ import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
 import { menus, TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, openAsUser, showInvariants, showSummary, test, waitUntilReady } from './support/fixtures.ts'
-import { changeSettings, openNewScenario, openSettingsFromMainMenu } from './support/header.ts'
+import { changeSettings, openSettingsFromMainMenu } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, plainNarration, type RunModel } from './support/model.ts'
 import { setLayer } from './support/stageMenus.ts'
@@ -297,7 +297,7 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
   })
 
   await test.step('a new scenario counts a typed text', async () => {
-    await openNewScenario(page)
+    await open(page, '#/mapreduce/mapreduce-new')
     await expect(page.locator('[data-output]')).toHaveCount(2)
     await job.textMenu(page).click()
     await job.textField(page).fill('tick tock tick tock tick\nboom')

@@ -13,11 +13,7 @@ test('three weighted frameworks take at most 20 actions from the home page, and 
     () => exercise.homeLink(page).click(),
     () => exercise.totalCpus(page).fill('24'),
     () => exercise.totalMemory(page).fill('48'),
-    () => exercise.memory(page, 1).fill('6'),
-    () => exercise.addFramework(page).click(),
-    () => exercise.cpus(page, 3).fill('2'),
-    () => exercise.memory(page, 3).fill('4'),
-    () => exercise.weight(page, 3).fill('2'),
+    () => exercise.frameworks(page).fill('A: 1 CPU, 6 GB\nB: 3 CPU, 1 GB\nC: 2 CPU, 4 GB, 2x'),
   ]
   for (const action of actions) await action()
   await expect(exercise.taskCounts(page)).toHaveText(['3', '3', '6'])
@@ -32,18 +28,17 @@ test('three weighted frameworks take at most 20 actions from the home page, and 
 
 test('an invalid entry is named, and the last answer stays', async ({ page }) => {
   await open(page, '#/mesos/exercise')
-  await exercise.cpus(page, 2).fill('three')
-  await expect(exercise.cpus(page, 2)).toHaveAccessibleDescription(/B.*three/)
+  await exercise.frameworks(page).fill('A\t1\t4\nB\tthree\t1')
+  await expect(exercise.frameworks(page)).toHaveAccessibleDescription(/B.*three/)
   await expect(exercise.taskCounts(page)).toHaveText(['3', '2'])
 })
 
 test('a pasted table follows its header, and a missing amount is not invented', async ({ page }) => {
   await open(page, '#/mesos/exercise')
-  await paste(exercise.name(page, 1), 'Name;RAM (GB);CPU\r\nX;4;1,5\r\nY;1;3\r\n')
-  await expect(page).toHaveURL(/X%2C1.5%2C4%2C1%2C0%3BY%2C3%2C1%2C1%2C0/)
-  await paste(exercise.name(page, 1), 'P\t2\nQ\t3')
-  await expect(exercise.memory(page, 1)).toHaveValue('')
-  await expect(exercise.memory(page, 1)).toHaveAccessibleDescription(/\bP\b/)
+  await paste(exercise.frameworks(page), 'Name;RAM (GB);CPU\r\nX;4;1,5\r\nY;1;3\r\n')
+  await expect(exercise.holdings(page, 'X')).toContainText(exercise.resources(3, 8))
+  await paste(exercise.frameworks(page), 'P\t2\nQ\t3')
+  await expect(exercise.frameworks(page)).toHaveAccessibleDescription(/\bP\b/)
 })
 
 test('the summary offers to register together if the first framework got everything', async ({ page }) => {
@@ -66,9 +61,8 @@ test('Settings changes the resources of one agent', async ({ page }) => {
   await open(page, '#/mesos/mesos-two-frameworks/26')
   await setTableView(page)
   await common.settings(page).click()
-  await mesos.editedAgent(page).selectOption('S2')
-  await mesos.agentCpus(page).fill('12')
-  await page.keyboard.press('Enter')
+  await mesos.agentsField(page).fill('S1: 8 CPU, 8 GB\nS2: 12 CPU, 16 GB\nS3: 16 CPU, 16 GB')
+  await mesos.applySystem(page).click()
   await expect(mesos.row(page, 'S2')).toContainText('12 CPU')
   await expect(mesos.row(page, 'S1')).toContainText('8 CPU')
 })

@@ -22,7 +22,6 @@ import {
   test,
   waitUntilReady,
 } from './support/fixtures.ts'
-import { openNewScenario } from './support/header.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
@@ -235,7 +234,7 @@ test('manual actions: an invalid get, a crash, a refusal, and a new scenario', a
   })
 
   await test.step('a new scenario: a put, then a get from two replicas', async () => {
-    await openNewScenario(page)
+    await open(page, '#/quorum/quorum-new')
     await expect(quorum.scenarioMenu(page, (await modelOf('quorum-new')).scenario.title)).toBeVisible()
     await quorum.put(page).click()
     await quorum.valueField(page).fill('mine')

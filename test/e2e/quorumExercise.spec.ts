@@ -20,12 +20,12 @@ test('the 26 legal pairs for N = 8 take at most 8 actions from the home page', a
 
   await exercise.firstRuleOnly(page).click()
   await expect(exercise.legalCells(page)).toHaveCount(36)
-  await expect(page).toHaveURL(/n=8&rule=readWrite/)
+  await expect(page).toHaveURL(/n=8&.*rule=readWrite/)
 })
 
 test('weighted votes give the availability, and the run counts votes', async ({ page }) => {
   await open(page, '#/quorum/exercise')
-  await exercise.availabilityQuestion(page).click()
+  await exercise.question(page).selectOption('availability')
   await exercise.votes(page).pressSequentially('3, 1, 1, 1')
   await exercise.readQuorum(page).fill('3')
   await expect(exercise.answer(page)).toContainText('0.117616%')
@@ -39,12 +39,26 @@ test('weighted votes give the availability, and the run counts votes', async ({ 
 
 test('an invalid request is marked, and the last answer stays', async ({ page }) => {
   await open(page, '#/quorum/exercise')
-  await exercise.requestsQuestion(page).click()
+  await exercise.question(page).selectOption('requests')
   await exercise.requests(page).fill('put apple ONE\nget ALL')
   await expect(exercise.answer(page)).toContainText('apple')
   await exercise.requests(page).fill('put pear TWICE')
   await expect(exercise.requests(page)).toHaveAccessibleDescription(/TWICE/)
   await expect(exercise.answer(page)).toContainText('apple')
+})
+
+test('Settings fit the quorums to a smaller N, and N to typed votes', async ({ page }) => {
+  await open(page, '#/quorum/quorum-put-k14')
+  await common.settings(page).click()
+  await exercise.writeQuorum(page).fill('3')
+  await page.keyboard.press('Enter')
+  await exercise.decreaseReplicas(page).click()
+  await expect(exercise.writeQuorum(page)).toHaveValue('2')
+  await expect(exercise.decreaseReplicas(page)).toBeFocused()
+  await exercise.votes(page).fill('3, 1, 1, 1')
+  await page.keyboard.press('Enter')
+  await expect(exercise.replicas(page)).toHaveValue('4')
+  await expect(quorum.node(page, 'N1')).toHaveAttribute('data-note', /^3 /)
 })
 
 test('the write form sets the level of one request', async ({ page }) => {

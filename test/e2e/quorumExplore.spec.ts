@@ -1,10 +1,10 @@
 import type { Page } from '@playwright/test'
-import { quorumCalculatorUrlCodec } from '../../src/labs/quorum/pages/explore/exploreSettings.ts'
 import {
   describeQuorumPair,
   formatReplicaNamesByIndex,
   quorumPairFromBitmasks,
-} from '../../src/labs/quorum/pages/explore/quorumPair.ts'
+} from '../../src/experiments/quorum/quorumPair.ts'
+import { quorumCalculatorUrlCodec } from '../../src/labs/quorum/pages/explore/exploreSettings.ts'
 import { explorePage, quorum, showStaleness, sliderScreen } from './locators/quorum.ts'
 import { enterPresenterMode, expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { openFromTopicPage } from './support/header.ts'

@@ -155,7 +155,7 @@ test('the translated lecture editor adds and edits stops', async ({ page }) => {
   await click(editor.add(page))
   await click(editor.addStopItem(page))
   await editor.stopSearch(page).fill('chord-join-50')
-  await click(editor.stopChoices(page).first().getByRole('button'))
+  await click(editor.stopChoices(page).getByRole('button').first())
   await editor.headline(page).fill('Mine')
   await expect(editor.keySteps(page).first()).toContainText('Mine')
   for (const item of [editor.addQuestionItem, editor.addTextItem, editor.addPracticeItem]) {

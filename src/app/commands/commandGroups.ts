@@ -2,7 +2,7 @@
 export const COMMAND_GROUP_LABELS = {
   steps: 'Steps',
   actions: 'Actions',
-  branches: 'Branches',
+  branches: 'Runs',
   topics: 'Pages',
   lectures: 'Lectures',
   scenarios: 'Scenarios',

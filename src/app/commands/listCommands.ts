@@ -160,24 +160,25 @@ export function createGoToStepCommand(step: number): AppCommand {
   })
 }
 
-const newScenarioCommands = LABS.map((lab) =>
+/** A core topic offers “Build your own” instead. */
+const newScenarioCommands = LABS.filter(({ id }) => !CORE_TOPICS.some(({ lab }) => lab === id)).map((lab) =>
   defineCommand('scenarios', `new-${lab.id}`, {
     title: `New scenario: ${lab.title}`,
     keywords: 'blank create',
     run() {
       rememberPresentedScreen()
-      lab.loadContents().then(openNewScenario, () => showLoadErrorNotice('the lab'))
+      lab.loadContents().then(openNewScenario, () => showLoadErrorNotice('the topic'))
     },
   }),
 )
 
-/** Returns one command per branch, labeled as in the branch picker: "Branch 2: after step 8: crash 58". */
+/** Returns one command per branch, labeled as in the branch picker: "Run 2: after step 8: crash 58". */
 function branchCommands({ tree, branch: current, protocol, recording }: LoadedRun): AppCommand[] {
   if (tree.branches.length === 1) return []
   return tree.branches.map((branch) => {
     const past = branch.origin && (tree.recording(branch.origin.parent) ?? recording)
     return defineCommand('branches', `branch-${branch.id}`, {
-      title: `Branch ${branch.id + 1}: ${describeBranchOrigin(branch, protocol, past)}`,
+      title: `Run ${branch.id + 1}: ${describeBranchOrigin(branch, protocol, past)}`,
       run: () => {
         stopPlayback()
         mainSession.getState().switchTo(branch.id)

@@ -125,7 +125,7 @@ export const stepCommands: readonly AppCommand[] = [
   ...QUIZ_COMMANDS.map(featureCommandToAppCommand),
   ...defineCommands('steps', {
     pace: {
-      title: 'Switch mode: Key steps or All messages',
+      title: 'Switch mode: Main steps or All messages',
       keys: ['b'],
       ...protectingAnswer({
         run: () => player().setSteppingMode(player().steppingMode === 'keySteps' ? 'events' : 'keySteps'),
@@ -133,7 +133,7 @@ export const stepCommands: readonly AppCommand[] = [
       }),
     },
     'forward-otherwise': {
-      title: 'Next message (in Key steps mode) or key step (in All messages mode)',
+      title: 'Next message (in Main steps mode) or main step (in All messages mode)',
       keys: ['Shift+ArrowRight'],
       repeats: true,
       ...protectingAnswer({
@@ -142,7 +142,7 @@ export const stepCommands: readonly AppCommand[] = [
       }),
     },
     'back-otherwise': {
-      title: 'Previous message (in Key steps mode) or key step (in All messages mode)',
+      title: 'Previous message (in Main steps mode) or main step (in All messages mode)',
       keys: ['Shift+ArrowLeft'],
       repeats: true,
       run: () => player().backInOtherMode(),

@@ -63,7 +63,7 @@ export function CompareRunsPage({ lab, urlState, saveUrlState, runs }: LabPagePr
           {COMPARED_RUN_LETTERS[a.error ? 0 : 1]}: {linkError.title}
         </h1>
         <p>{linkError.lines.join(' ')}</p>
-        <a href={`#/${lab}`}>Open the lab</a>
+        <a href={`#/${lab}`}>Open a lesson</a>
       </div>
     )
   }

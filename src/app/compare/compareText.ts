@@ -12,7 +12,7 @@ const getOriginalName = ({ opened }: LoadedComparedRun) => builtInScenarioNameOf
 export function formatComparedRunTitle(side: LoadedComparedRun, other: LoadedComparedRun): string {
   const { opened, scenario, protocol, lab } = side
   const branch =
-    opened.tree.branches.length > 1 ? [`Branch ${opened.branch + 1}, ${describeBranch(opened, opened.branch)}`] : []
+    opened.tree.branches.length > 1 ? [`Run ${opened.branch + 1}, ${describeBranch(opened, opened.branch)}`] : []
   if (lab.id !== other.lab.id) return [`${lab.title}: ${scenario.title}`, ...branch].join(', ')
   if (getOriginalName(side) !== getOriginalName(other)) return [scenario.title, ...branch].join(', ')
   const values = findEditedScenarioParameters(protocol, scenario, other.scenario).map(({ now }) => now)

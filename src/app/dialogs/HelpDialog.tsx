@@ -95,7 +95,7 @@ export function HelpDialog({ legend }: { legend: readonly LegendEntry[] }) {
           <section className={styles.part}>
             <h3>Files</h3>
             <p>
-              To open a scenario file, drop it anywhere on the page. “Save scenario as a file” saves the current branch,
+              To open a scenario file, drop it anywhere on the page. “Save scenario as a file” saves the current run,
               including your own actions. Opening that file reproduces the same run.
             </p>
             <p>Drop a text file on the page to count its words with MapReduce.</p>

@@ -13,7 +13,7 @@ export function explainWhyNoQrCode(link: string | undefined): string | undefined
   if (HAS_NOTES_INSIDE_FILE)
     return 'This copy of Clusterscope contains your speaker notes, so a QR code would share them. Share a file without notes instead.'
   if (link === undefined || link.length > MAX_QR_LINK_LENGTH)
-    return 'This screen has no link that is short enough for a QR code. Share a link or a file through your course platform instead.'
+    return 'This page has no link that is short enough for a QR code. Share a link or a file through your course platform instead.'
   return isLocalOnlyLink(link)
     ? 'This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach.'
     : undefined

@@ -26,7 +26,7 @@ function ChoiceDialog({ title, choices }: { title: string; choices: readonly Men
 
 const EMBED_CHOICES = [
   { label: 'Step through all messages', run: () => void copyEmbedCode() },
-  { label: 'Step through the key steps', run: () => void copyEmbedCode({ byKeySteps: true }) },
+  { label: 'Step through the main steps', run: () => void copyEmbedCode({ byKeySteps: true }) },
 ]
 
 export const EmbedDialog = () => <ChoiceDialog title="Copy embed code" choices={EMBED_CHOICES} />

@@ -14,6 +14,7 @@ export type DialogName =
   | 'take-along'
   | 'export-lecture'
   | 'export-problems'
+  | 'own-lesson'
 
 interface DialogState {
   readonly open: DialogName | undefined

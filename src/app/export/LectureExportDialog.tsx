@@ -73,11 +73,11 @@ function listChoices(lecture: LectureDocument, hasNotes: boolean): readonly Expo
     formats: [nameForNotes(hasNotes, appFile)],
   }
   const quiz = createQuizChoice(lecture)
-  const screenCount = formatCountWithSeparators(listLectureScreens(lecture).length, 'screen')
+  const slideCount = formatCountWithSeparators(listLectureScreens(lecture).length, 'slide')
   return [
     {
       name: 'Slides',
-      hint: `${screenCount}, one on each slide`,
+      hint: `${slideCount}, as in presenter mode`,
       formats: [documents.powerPoint, documents.pdfSlides],
     },
     { name: 'Handout', hint: 'A4 pages for printing, with lines to write on', formats: [documents.pdfHandout] },

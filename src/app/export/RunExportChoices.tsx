@@ -94,8 +94,8 @@ export function RunExportChoices({ opened }: { opened: LoadedRun }): ReactElemen
     { name: 'Interactive run', hint: 'A single file that works offline', formats: [htmlFormat(opened)] },
     { name: 'Image of the current step', formats: createImageFormats(() => captureRunFigureImage(title)) },
     {
-      name: 'Key steps',
-      hint: `Headline, figure and question, for up to ${MAX_EXPORT_FRAMES} key steps`,
+      name: 'Main steps',
+      hint: `Headline, figure and question, for up to ${MAX_EXPORT_FRAMES} steps`,
       formats: Object.values(documentFormats),
     },
     {

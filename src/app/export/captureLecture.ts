@@ -42,7 +42,7 @@ export async function captureLecture<Picture>(
     buildStudentLecture(whole, { includesNotes, onProgress: reportScreen }),
   )
   const screens = listLectureScreens(lecture)
-  if (screens.length === 0) throw new Error('this lecture has no screens. Add a stop, or include an optional stop.')
+  if (screens.length === 0) throw new Error('this lecture is empty. Add a step, or include an optional step.')
   const exported: Promise<ExportedScreen<Picture>>[] = []
   const convertScreen = async ({ picture, ...screen }: ExportedScreen<SvgImage>) => ({
     ...screen,
@@ -76,7 +76,7 @@ export async function captureLecture<Picture>(
         continue
       }
       const slides = captureSlides(lecture, screen, keyStep, target, frame.capture).catch((error: Error) => {
-        throw new Error(`screen ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
+        throw new Error(`slide ${i + 1} (“${topic}”) could not be drawn: ${error.message}`)
       })
       for (const slide of await progress.unlessCanceled(slides))
         add({ ...slide, topic: slide.isAddedAnswer ? `${topic} · Answer` : topic, question, notes })

@@ -1,4 +1,5 @@
 import { isNodeCrashed } from '../../engine/kernel/world.ts'
+import { notationOf } from '../../narration/notationOf.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { isRunPageOpen, mainView } from '../../store/view.ts'
@@ -118,18 +119,24 @@ function describePicture(main: Element, picture: SvgImage): string {
 }
 
 function describeRun(main: Element, { frame, protocol }: LoadedRun): string[] {
+  const { write, formatNode } = notationOf(protocol, frame)
   const drawn = (attribute: string) =>
     new Set(Array.from(main.querySelectorAll(`[${attribute}]`), (shape) => shape.getAttribute(attribute)))
   const [drawnNodes, drawnMessages] = [drawn('data-node'), drawn('data-message')]
   const nodes = frame.addresses
     .filter((node) => drawnNodes.has(String(node)))
     .sort((a, b) => String(a).localeCompare(String(b), 'en', { numeric: true }))
-    .map((node) => (isNodeCrashed(frame, node) ? `${node} (crashed)` : String(node)))
+    .map((node) => (isNodeCrashed(frame, node) ? `${formatNode(node)} (crashed)` : formatNode(node)))
   const messages = frame.inFlight
     .filter(({ id }) => drawnMessages.has(String(id)))
-    .map(({ message, from, to }) => `“${protocol.label(message, frame)}” from ${from} to ${to}`)
+    .map(
+      ({ message, from, to }) =>
+        `“${write(protocol.label(message, frame))}” from ${formatNode(from)} to ${formatNode(to)}`,
+    )
   const sides =
-    frame.networkPartition?.map((group) => `(${group.slice(0, 20).join(', ')}${group.length > 20 ? ', …' : ''})`) ?? []
+    frame.networkPartition?.map(
+      (group) => `(${group.slice(0, 20).map(formatNode).join(', ')}${group.length > 20 ? ', …' : ''})`,
+    ) ?? []
   return [
     formatList('Nodes', nodes, 20),
     formatList('Sides of the network partition', sides, 5),

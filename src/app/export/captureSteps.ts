@@ -1,5 +1,6 @@
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
+import { notationOf } from '../../narration/notationOf.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, currentStoryHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
@@ -68,9 +69,11 @@ export async function captureKeyStepsForExport(
       const shownScreen = await captureShownScreen(title)
       const { picture, altText } = shownScreen
       const headline = sentenceToText(
-        currentViewHeadline(now, mainView.getState()) ??
-          claim ??
-          narrationForFrame(now.frame, now.protocol, narrationBeforeFirstStep(now.scenario)),
+        notationOf(now.protocol, now.scenario).writeSentence(
+          currentViewHeadline(now, mainView.getState()) ??
+            claim ??
+            narrationForFrame(now.frame, now.protocol, narrationBeforeFirstStep(now.scenario)),
+        ),
       )
       screens.push({
         topic: title,

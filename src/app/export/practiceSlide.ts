@@ -2,7 +2,7 @@ import { findOwnProblem, type LectureKeyStep } from '../../engine/lecture/lectur
 import { stripHeadlineMarkup } from '../../narration/story/keyStepClaims.ts'
 import { formatFigureSvg } from '../../problems/export/figureSvg.ts'
 import { drawProblemSolution } from '../../problems/export/problemHtml.ts'
-import { formatCorrectAnswerAsInputText, formatLabeledValue } from '../../problems/export/typedAnswers.ts'
+import { formatSolvedPart } from '../../problems/export/typedAnswers.ts'
 import type { ProblemFigure } from '../../problems/figure.ts'
 import { withoutProblemHints } from '../../problems/hints.ts'
 import { loadProblemOfScreen } from '../../problems/loadProblemOfScreen.ts'
@@ -30,9 +30,7 @@ export async function createPracticeSlide(typeId: string, keyStep: LectureKeySte
     picture: { svg: formatFigureSvg(figure), width: figure.width, height: figure.height },
     altText: figure.description,
   })
-  const answers = parts.map(
-    (part) => `*${formatLabeledValue(part.label, formatCorrectAnswerAsInputText(part))}.* ${part.explanation}`,
-  )
+  const answers = parts.map((part) => `*${formatSolvedPart(part)}.* ${part.explanation}`)
   return {
     figure: draw(problem.draw()),
     answerFigure: draw(drawProblemSolution(problem)),

@@ -27,7 +27,7 @@ import {
 import { layOutSlideText } from './slideText.ts'
 
 const POINTS_PER_INCH = 72
-const KEY_STEP_MASTER = 'Key step'
+const KEY_STEP_MASTER = 'Step'
 const SECTION_MASTER = 'Section title'
 const IMPORTED_PAGE_MASTER = 'Imported page'
 /** Even a portrait page covers this box. */

@@ -18,6 +18,7 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
   const scenarioTitle = useSession((session) => session.opened?.scenario.title)
   const openedFrom = useSession((session) => session.opened?.source.builtIn)
   const basedOn = useSession((session) => session.opened?.scenario.basedOn)
+  const isOwnLesson = useSession((session) => session.opened?.scenario.own_lesson !== undefined)
   const entry = page?.kind === 'lab' ? findById(lab.pages, page.id) : undefined
   const topicOfRun = useSession(
     ({ opened }) => opened && findCourseTopicOfScenario(opened.scenario, openedFrom ?? basedOn),
@@ -29,6 +30,7 @@ export function ScenarioPicker({ lab, page }: { lab: LabWithContents; page: Page
   // Show "edited" only for a changed built-in scenario, not for a scenario that the user created or renamed.
   const isEdited =
     source === undefined &&
+    !isOwnLesson &&
     !isBuildScenarioName(basedOn) &&
     (basedOn !== undefined || listOfferedScenarios(lab).some((builtIn) => builtIn.title === title))
   const [isOpen, setOpen] = useState(false)

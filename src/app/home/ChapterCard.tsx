@@ -74,7 +74,7 @@ function StopList({ title, status: { lecture, stops, current } }: { title: strin
   const Chevron = isExpanded ? ChevronUp : ChevronDown
   return (
     <nav className={styles.stops} aria-label={`Steps of the ${title} chapter`}>
-      <small>Stops in this chapter</small>
+      <small>Steps in this chapter</small>
       <ol>
         {stops.map((stop, i) => (
           <li key={i} hidden={!isExpanded && (i < first || i >= first + LISTED_STOPS)}>
@@ -91,7 +91,7 @@ function StopList({ title, status: { lecture, stops, current } }: { title: strin
         ))}
       </ol>
       <button type="button" className={styles.more} aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-        {isExpanded ? 'Show fewer stops' : `Show all ${stops.length} stops`}
+        {isExpanded ? 'Show fewer steps' : `Show all ${stops.length} steps`}
         <Chevron size={15} />
       </button>
     </nav>

@@ -1,7 +1,7 @@
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { setPredictMode } from '../../features/predict/quizControls.ts'
 import { COURSE_TOPICS } from '../../labs/catalog.ts'
-import { EXERCISE_PAGES, formatTopicPath } from '../../labs/topics.ts'
+import { CORE_TOPICS, formatTopicPath, listOwnValuesPagesOfTopic } from '../../labs/topics.ts'
 import { readTextFile } from '../../store/loading/readTextFile.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice, useNotices } from '../../store/notices.ts'
 import { exportProgress, importProgress, MAX_PROGRESS_FILE_SIZE, resetAllProgress } from '../progress/progressFile.ts'
@@ -53,15 +53,14 @@ export function ToolLinks() {
   return (
     <ul className={styles.links}>
       <li className={styles.exercises}>
-        <b>Enter your own exercise</b>
+        <b>Solve a problem with your own values</b>
         Get a worked solution for your numbers
         <p>
-          {EXERCISE_PAGES.map(({ subject, lab, page }) => (
-            <a key={subject} href={`#/${lab}/${page}`} data-exercise={`${lab}/${page}`}>
+          {CORE_TOPICS.flatMap(listOwnValuesPagesOfTopic).map(({ subject, lab, id }) => (
+            <a key={subject} href={`#/${lab}/${id}`} data-exercise={`${lab}/${id}`}>
               {subject}
             </a>
           ))}
-          <a href="#/practice/clocks-timestamps/exercise">Clocks, Paxos, Raft and more</a>
         </p>
       </li>
       <Entry

@@ -67,7 +67,7 @@ function InkOverlay({ location, ink }: { location: InkLocation | undefined; ink:
       </div>
       {tool && <InkToolbar location={location} ink={ink} />}
       <span className="visually-hidden" aria-live="polite">
-        {isBoardOpen && 'A blank board covers the screen.'}
+        {isBoardOpen && 'A blank board covers the page.'}
       </span>
     </aside>,
     document.body,

@@ -63,14 +63,14 @@ export function InkToolbar({ location, ink }: { location: InkLocation | undefine
       />
       <ToolButton
         Icon={Eraser}
-        label="Clear this screen"
+        label="Clear the visible ink"
         shortcut="x"
         isEnabled={ink.strokes.length > 0}
         onClick={() => location && clearInk(location, 'screen')}
       />
       <ToolButton
         Icon={Trash2}
-        label="Clear all screens"
+        label="Clear all ink"
         isEnabled={ink.isInDocument}
         onClick={() => location && clearInk(location, 'document')}
       />

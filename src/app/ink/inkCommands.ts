@@ -35,7 +35,7 @@ export const inkCommands: readonly AppCommand[] = defineCommands('ink', {
     enabled: hasTool,
   },
   'clear-ink': {
-    title: 'Clear the ink on this screen',
+    title: 'Clear the visible ink',
     keys: ['x'],
     keywords: 'erase',
     run: () => inkEdits.clear?.(),

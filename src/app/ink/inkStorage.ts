@@ -17,7 +17,7 @@ const plainInk = new DraftStore<readonly InkStroke[]>('ink.', readInk)
 const PASSWORD_NOTICE = {
   kind: 'info',
   title: 'This drawing is not saved',
-  lines: ['Students do not get this screen, so its ink needs your password. A reload clears the drawing.'],
+  lines: ['Students do not get this page, so its ink needs your password. A reload clears the drawing.'],
 } as const
 
 /** Counts the changes of the stored ink, so that components read it again. */

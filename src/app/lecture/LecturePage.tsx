@@ -58,11 +58,8 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
   const open = useLecture()
   const lecture = (open.id === id ? open.lecture : undefined) ?? page.lecture
   const current = open.id === id ? open.screen : undefined
-  const screens = listLectureScreens(lecture)
   const isStarted = current !== undefined && countScreensBefore(lecture, current) > 0
   const isChapter = id.startsWith('chapter-')
-  // Students see the overview of a chapter, and authors call its steps stops.
-  const noun = isChapter ? 'step' : 'stop'
   const stops = listStudyStops(lecture)
   const progress = useLectureProgress(id, lecture)
   const finished = new Set(stops.map(({ stop }) => stop).filter((stop) => progress?.finished.includes(stop.id)))
@@ -106,9 +103,9 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
           <h1>{lecture.title}</h1>
           {lecture.summary && <p className={styles.summary}>{lecture.summary}</p>}
           <p className={styles.count} role="status">
-            {formatCount(stops.length, noun)} with {formatCount(screens.length, 'screen')}, about{' '}
-            {formatCount(estimateStudyMinutes(stops.map(({ stop }) => stop)), 'minute')} to study. A {noun} covers one
-            idea. Each press of → shows the next screen.
+            {formatCount(stops.length, 'step')}, about{' '}
+            {formatCount(estimateStudyMinutes(stops.map(({ stop }) => stop)), 'minute')} to study. A step covers one
+            idea. Press → to move forward.
           </p>
           <div className={styles.length}>
             <LectureLengthControl lecture={lecture} onChange={selectLength} />
@@ -116,9 +113,9 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
           <OfflineStatus />
           {progress && (
             <p className={styles.result}>
-              You have finished {finishedCount} of {formatCount(stops.length, noun)}.
+              You have finished {finishedCount} of {formatCount(stops.length, 'step')}.
               {progress.removedStops.length > 0 &&
-                ` This version of the lecture lacks ${formatCount(progress.removedStops.length, noun)} that you finished earlier.`}
+                ` This version of the lecture lacks ${formatCount(progress.removedStops.length, 'step')} that you finished earlier.`}
               {answers.length > 0 &&
                 ` Your first answer was correct in ${answers.length - mistakes.length} of ${formatCount(answers.length, 'question')}.`}{' '}
               <a href="#/">All chapters</a>
@@ -146,9 +143,7 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
             Present
           </Button>
           {isStarted && !isChapter && (
-            <Button onClick={() => presentLecture(lecture, current)}>
-              Continue at screen {Math.min(countScreensBefore(lecture, current) + 1, screens.length)}
-            </Button>
+            <Button onClick={() => presentLecture(lecture, current)}>Continue presenting</Button>
           )}
           <Button onClick={() => editLecture(lecture)}>
             <Pencil size={16} />
@@ -172,7 +167,6 @@ function LectureOverview({ page }: { page: Extract<PageRoute, { kind: 'lecture' 
             section={section}
             number={i + 1}
             finished={finished}
-            screenCount={screens.filter((screen) => screen.section === i).length}
             currentStop={current?.section === i ? current.stop : undefined}
             onOpen={(stop) => openStop(i, stop)}
             onInclude={(stop, isIncluded) => select(withLectureStopIncluded(lecture, i, stop, isIncluded))}

@@ -1,6 +1,6 @@
 import { Check } from 'lucide-react'
 import { useState } from 'react'
-import { hasTitleScreen, type LectureSection, type LectureStop } from '../../engine/lecture/lecture.ts'
+import type { LectureSection, LectureStop } from '../../engine/lecture/lecture.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { TextWithFormulas } from '../../ui/formula/TextWithFormulas.tsx'
 import styles from './LecturePage.module.css'
@@ -9,7 +9,6 @@ import { LectureStopThumbnail } from './StopThumbnail.tsx'
 interface LectureSectionOverviewProps {
   readonly section: LectureSection
   readonly number: number
-  readonly screenCount: number
   /** The stops that the student has finished in self-study mode. */
   readonly finished: ReadonlySet<LectureStop>
   /** The index of the stop that was shown last. */
@@ -20,7 +19,7 @@ interface LectureSectionOverviewProps {
 
 /** One section in a lecture's overview: a card for each default stop, and a list of the optional stops. */
 export function LectureSectionOverview(props: LectureSectionOverviewProps) {
-  const { section, number, screenCount, finished, currentStop, onOpen, onInclude } = props
+  const { section, number, finished, currentStop, onOpen, onInclude } = props
   // Ticking an optional stop includes it in the lecture. The stop still stays in the list of optional stops, so that
   // its checkbox keeps the focus and can be cleared again.
   const [wasOptional, setWasOptional] = useState<readonly boolean[]>([])
@@ -39,10 +38,7 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
             <TextWithFormulas text={section.summary} />
           </p>
         )}
-        <small>
-          {formatCount(screenCount, 'screen')}
-          {screenCount > 0 && hasTitleScreen(section) && ', including the title'}
-        </small>
+        <small>{formatCount(stops.filter(({ stop }) => !stop.optional).length, 'step')}</small>
       </div>
       <div>
         <ol className={styles.stops}>
@@ -61,8 +57,8 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
         </ol>
         {optionalStops.length > 0 && (
           <details className={styles.optional}>
-            <summary>{formatCount(optionalStops.length, 'optional stop')}</summary>
-            <p>Tick a stop to include it in this presentation, or click its title to open it.</p>
+            <summary>{formatCount(optionalStops.length, 'optional step')}</summary>
+            <p>Tick a step to include it in this presentation, or click its title to open it.</p>
             <ul>
               {optionalStops.map(({ stop, index }) => (
                 <li key={index}>
@@ -76,7 +72,7 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
                   </label>
                   <button type="button" onClick={() => onOpen(index)}>
                     <b>{stop.title}</b> <TextWithFormulas text={stop.question} />{' '}
-                    <small>{formatStopDetails(stop)}</small>
+                    {stop.slides && <small>{stop.slides}</small>}
                   </button>
                 </li>
               ))}
@@ -87,9 +83,6 @@ export function LectureSectionOverview(props: LectureSectionOverviewProps) {
     </section>
   )
 }
-
-const formatStopDetails = ({ beats, slides }: LectureStop): string =>
-  [formatCount(beats.length, 'screen'), slides].filter(Boolean).join(' · ')
 
 interface StopCardProps {
   readonly stop: LectureStop
@@ -115,7 +108,7 @@ function StopCard({ stop, isCurrent, isFinished, onOpen }: StopCardProps) {
           <TextWithFormulas text={stop.question} />
         </span>
       )}
-      <small>{formatStopDetails(stop)}</small>
+      {stop.slides && <small>{stop.slides}</small>}
     </button>
   )
 }

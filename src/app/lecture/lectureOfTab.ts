@@ -79,7 +79,7 @@ export async function readLectureOfTab(id: string): Promise<LectureDocument | un
     return parse(encryptedStorage.decrypt(PRIVATE_FILE_KEY, whole))
   if (shown && lock === undefined)
     showInfoNotice('This is the lecture as students get it', [
-      'The browser does not store notes and unticked stops without a password. To get them back, open the lecture again.',
+      'The browser does not store notes and unticked steps without a password. To get them back, open the lecture again.',
     ])
   return shown
 }

@@ -9,7 +9,8 @@ import { isLectureExportIframe, isLecturePreviewIframe } from '../../store/embed
 import { loadBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
 import { fetchTextFile } from '../../store/loading/scenarioFiles.ts'
 import type { BranchTree } from '../../store/session/branchTree.ts'
-import { loadLabPage, loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
+import { loadLabViews, loadLabWithContents } from '../shell/labLoaders.ts'
+import { loadLabPage } from '../shell/labPages.ts'
 import { prepareScenarioOfLectureStop } from './loadScenarioOfLectureStop.ts'
 import { recordLectureStop } from './preview/recordLectureStop.ts'
 
@@ -20,15 +21,16 @@ type RunOfStop = PreparedScenario & { readonly tree?: BranchTree }
 
 function findLab(id: string | undefined): Lab {
   const lab = findLabById(id)
-  if (lab === undefined) throw new Error(`There is no lab named “${id}”.`)
+  if (lab === undefined) throw new Error(`There is no topic named “${id}”.`)
   return lab
 }
 
 /** Loads the page that a stop names as `LAB/PAGE`. */
 export async function loadPageOfStop(path: string): Promise<{ lab: string; id: string }> {
   const [lab = '', id = ''] = path.split('/')
-  const entry = findById((await loadLabWithContents(findLab(lab))).pages, id)
-  if (entry?.load) await loadLabPage(entry.load)
+  const contents = await loadLabWithContents(findLab(lab))
+  const entry = findById(contents.pages, id)
+  if (entry) await loadLabPage(contents, entry)
   return { lab, id }
 }
 

@@ -32,6 +32,6 @@ function assertScenarioFitsInPreview(scenario: Scenario): void {
   if (count <= MAX_PREVIEW_NODES) return
   const [found, limit] = [count, MAX_PREVIEW_NODES].map(formatWithSeparators)
   throw new RangeError(
-    `The scenario has ${found} nodes, but a preview can show at most ${limit}. Present the lecture to see this stop.`,
+    `The scenario has ${found} nodes, but a preview can show at most ${limit}. Present the lecture to see this step.`,
   )
 }

@@ -35,7 +35,7 @@ export function openLectureAt(lecture: LectureDocument, screen: LectureScreen): 
 /** Starts presenter mode in this window, by default at the first screen of the lecture. */
 export function presentLecture(lecture: LectureDocument, screen = listLectureScreens(lecture)[0]): void {
   if (screen === undefined) {
-    showErrorNotice('This lecture has nothing to present', ['Include at least one stop.'])
+    showErrorNotice('This lecture has nothing to present', ['Include at least one step.'])
     return
   }
   // Another class must not see the votes of the previous one.

@@ -75,6 +75,6 @@ export async function withStoredStudentPages(parts: LectureDocument): Promise<Le
 export async function readStudentParts(draftId: string): Promise<LectureDocument> {
   const stored = await get<StoredParts>(LECTURE_PREFIX + draftId, database)
   const read = stored && (await parseLectureFileText(stored.fileText))
-  if (!read?.ok) throw new Error('The browser has no stops of this draft that students get.')
+  if (!read?.ok) throw new Error('The browser has no steps of this draft that students get.')
   return withStoredStudentPages(read.lecture)
 }

@@ -3,7 +3,7 @@ import { type ReactNode, useEffect, useId, useRef, useState } from 'react'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { isEmptyEntry } from '../../problems/entries.ts'
 import {
-  formatStudentAnswer,
+  formatPartValue,
   type GradedAnswerPart,
   gradeProblemAnswers,
   parseStudentAnswers,
@@ -138,7 +138,7 @@ function MarkedPart({
       </p>
       <p className={styles.entry}>
         <span className="visually-hidden">Your answer: </span>
-        {value !== undefined ? formatStudentAnswer(value) : isUnreadable ? text : 'No answer'}
+        {value !== undefined ? formatPartValue(part, value) : isUnreadable ? text : 'No answer'}
       </p>
       <p className={styles.result}>
         <Icon size={17} strokeWidth={2.4} />

@@ -3,11 +3,13 @@ import { useEffect, useMemo, useState } from 'react'
 import type { OwnProblem } from '../../engine/lecture/ownProblem.ts'
 import { findById } from '../../engine/text/collections.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
-import type { ExerciseDefinition, ExerciseType } from '../../problems/definition.ts'
+import { type ExerciseType, withFallbackTexts } from '../../problems/definition.ts'
 import { EXERCISE_TYPES } from '../../problems/exerciseTypes.ts'
 import { loadOwnProblem } from '../../problems/loadProblemOfScreen.ts'
+import { formatOwnValuesPath } from '../../problems/ownValuesPages.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
 import { PROBLEM_TYPES } from '../../problems/problemTypes.ts'
+import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
 import { setPresenterMode, useIsPresenting } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
@@ -16,7 +18,6 @@ import { MockExamPage } from './exam/MockExamPage.tsx'
 import { NewProblemButton } from './NewProblemButton.tsx'
 import styles from './PracticePage.module.css'
 import { PracticeProblemView } from './PracticeProblemView.tsx'
-import { ProblemExercise } from './ProblemExercise.tsx'
 import { ProblemTypeList } from './ProblemTypeList.tsx'
 import { parsePracticeRoute } from './practiceRoute.ts'
 import { findSeedToContinue, practiceProgressStore, usePracticeProgress } from './practiceStore.ts'
@@ -28,10 +29,8 @@ const ProblemOfAssignment = lazyComponent(
 
 interface LoadedProblem {
   readonly type: ExerciseType
-  /** Undefined for the user's own exercise, which has a definition instead of a problem. */
   readonly seed: number | undefined
   readonly own: OwnProblem | undefined
-  readonly definition?: ExerciseDefinition
   readonly problem?: PracticeProblem
   readonly error?: string
 }
@@ -41,16 +40,17 @@ export function PracticePage({ rest }: { rest: string }) {
   const route = useMemo(() => parsePracticeRoute(rest, EXERCISE_TYPES), [rest])
   const [isExam, examLink = ''] = /^\/exam(?:\/(.*))?$/.exec(rest) ?? []
   const seed = route.ok ? route.seed : undefined
-  const exerciseQuery = route.ok ? route.exerciseQuery : undefined
   const own = route.ok ? route.own : undefined
-  const loaded = useLoadedProblem(route.type, seed, own, exerciseQuery !== undefined)
+  const loaded = useLoadedProblem(route.type, seed, own)
   const presenting = useIsPresenting()
   const isStudying = useIsStudying()
   const isAssignment = useCurrentLectureStopStore((stop) => stop.isAssignment)
   useEffect(() => practiceProgressStore.syncWithOtherTabs(), [])
   useEffect(() => {
-    if (route.ok && route.seed === undefined && route.exerciseQuery === undefined && !route.own)
-      continuePractice(route.type)
+    if (!route.ok || route.seed !== undefined || route.own) return undefined
+    if (route.type && route.ownValuesQuery !== undefined) return openOwnValues(route.type, route.ownValuesQuery)
+    continuePractice(route.type)
+    return undefined
   }, [route])
   useEffect(() => {
     document.title = [isExam ? 'Mock exam' : route.type?.title, 'Practice', 'Clusterscope'].filter(Boolean).join(' · ')
@@ -59,9 +59,7 @@ export function PracticePage({ rest }: { rest: string }) {
     !route.ok || (loaded !== undefined && loaded.type === route.type && loaded.seed === seed && loaded.own === own)
   return (
     <main className={styles.page} tabIndex={-1} data-page="practice" data-ready={isReady || undefined}>
-      {!presenting && !isStudying && !examLink && (
-        <ProblemTypeList current={route.type} isExam={Boolean(isExam)} isExercise={exerciseQuery !== undefined} />
-      )}
+      {!presenting && !isStudying && !examLink && <ProblemTypeList current={route.type} isExam={Boolean(isExam)} />}
       {presenting && (
         <Button
           weight="quiet"
@@ -77,16 +75,6 @@ export function PracticePage({ rest }: { rest: string }) {
           <MockExamPage link={examLink} />
         ) : !route.ok ? (
           <ProblemError title={route.title} advice={route.advice} type={route.type} />
-        ) : loaded?.definition ? (
-          isReady &&
-          exerciseQuery !== undefined && (
-            <ProblemExercise
-              key={loaded.type.id}
-              type={loaded.type}
-              definition={loaded.definition}
-              query={exerciseQuery}
-            />
-          )
         ) : loaded?.problem && isAssignment ? (
           <ProblemOfAssignment problem={loaded.problem} />
         ) : loaded?.problem ? (
@@ -114,21 +102,35 @@ function continuePractice(named: ExerciseType | undefined): void {
   location.replace(`#${formatProblemPath(type.id, findSeedToContinue(type.id))}`)
 }
 
+/** Leads from a type's address for own values to the form that it shares with its topic. Returns a function that cancels this. */
+function openOwnValues(type: ExerciseType, query: string): () => void {
+  let isCurrent = true
+  const typed = Object.fromEntries(new URLSearchParams(query))
+  type.loadExercise().then(
+    (definition) =>
+      isCurrent &&
+      location.replace(`#${formatOwnValuesPath(type.id, query ? withFallbackTexts(definition, typed) : {})}`),
+    () => showLoadErrorNotice(`“${type.title}”`),
+  )
+  return () => {
+    isCurrent = false
+  }
+}
+
 /** Loads a problem. Until it is loaded, returns the previous problem, so that the page does not flicker. */
 function useLoadedProblem(
   type: ExerciseType | undefined,
   seed: number | undefined,
   own: OwnProblem | undefined,
-  isExercise: boolean,
 ): LoadedProblem | undefined {
   const [loaded, setLoaded] = useState<LoadedProblem>()
   useEffect(() => {
-    if (type === undefined || (seed === undefined && !own && !isExercise)) return
+    if (type === undefined || (seed === undefined && !own)) return
     let isCurrent = true
     void Promise.all([type.load?.(), type.loadExercise()])
       .then(
-        async ([generate, definition]) => {
-          if (own === undefined) return seed === undefined ? { definition } : { problem: generate?.(seed) }
+        async ([generate]) => {
+          if (own === undefined) return { problem: generate?.(seed ?? 0) }
           const read = await loadOwnProblem(type.id, own)
           return read.ok ? { problem: read.value } : { error: read.error }
         },
@@ -139,7 +141,7 @@ function useLoadedProblem(
     return () => {
       isCurrent = false
     }
-  }, [type, seed, own, isExercise])
+  }, [type, seed, own])
   return loaded
 }
 

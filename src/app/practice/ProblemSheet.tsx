@@ -1,6 +1,6 @@
-import { type ReactNode, useEffect, useId, useMemo, useRef } from 'react'
+import { type ReactElement, type ReactNode, useEffect, useId, useMemo, useRef } from 'react'
 import { ProblemFigureView } from '../../labs/ProblemFigureView.tsx'
-import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
+import type { ProblemFigure } from '../../problems/figure.ts'
 import { withoutProblemHints } from '../../problems/hints.ts'
 import { parseStudentAnswers } from '../../problems/marking.ts'
 import type { PracticeProblem } from '../../problems/problem.ts'
@@ -10,14 +10,15 @@ import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
 import styles from './PracticePage.module.css'
 import { ProblemText } from './ProblemText.tsx'
+import { parseProblemHeadline } from './parseProblemHeadline.ts'
 
 const HdfsRepairFigure = lazyComponent(
-  async () => (await import('../../labs/hdfs/exercise/HdfsRepairFigure.tsx')).HdfsRepairFigure,
+  async () => (await import('../../labs/hdfs/diagrams/HdfsRepairFigure.tsx')).HdfsRepairFigure,
 )
 
 interface Props {
   readonly problem: PracticeProblem
-  /** Without a title, the page has its own heading, and the focus stays where it is. */
+  /** Without a title, the page has its own heading and states the task, and the focus stays where it is. */
   readonly title?: ReactNode
   /** The student's final entries. With them, the figure shows the solution. */
   readonly gradedEntries: readonly string[] | undefined
@@ -45,9 +46,6 @@ export function ProblemSheet({ problem, title, gradedEntries, draftEntries, scor
     if (!document.activeElement?.closest('[data-marked-answer]')) focusUnlessMenuIsOpen(heading.current)
   }, [])
   const { rules, prompt } = withoutProblemHints(problem)
-  // No-break spaces keep "m = 6" on one line.
-  const headline = problem.headline.replaceAll(' = ', '\u00a0=\u00a0')
-  const nodes = [...problem.headline.matchAll(/\[([^\]]+)\]/g)].map(([, node = '']) => node)
   return (
     <article className={styles.sheet} data-problem={`${problem.type}/${problem.seed}`}>
       <div className={styles.task}>
@@ -57,7 +55,9 @@ export function ProblemSheet({ problem, title, gradedEntries, draftEntries, scor
           </h1>
         )}
         <div id={taskId}>
-          <NarrationWithoutAriaLive sentence={parseKeyStepHeadline(headline, nodes)} toneOf={() => 'plain'} />
+          {title && (
+            <NarrationWithoutAriaLive sentence={parseProblemHeadline(problem.headline)} toneOf={() => 'plain'} />
+          )}
           <p className={styles.rules}>
             <ProblemText text={rules} />
           </p>
@@ -84,15 +84,19 @@ export function ProblemSheet({ problem, title, gradedEntries, draftEntries, scor
             <code>{problem.code}</code>
           </pre>
         )}
-        {figure.hdfs ? (
-          <LoadingBoundary>
-            <HdfsRepairFigure {...figure.hdfs} description={figure.description} />
-          </LoadingBoundary>
-        ) : (
-          <ProblemFigureView figure={figure} />
-        )}
+        <ProblemPicture figure={figure} />
       </div>
       {children}
     </article>
+  )
+}
+
+export function ProblemPicture({ figure }: { figure: ProblemFigure }): ReactElement {
+  return figure.hdfs ? (
+    <LoadingBoundary>
+      <HdfsRepairFigure {...figure.hdfs} description={figure.description} />
+    </LoadingBoundary>
+  ) : (
+    <ProblemFigureView figure={figure} />
   )
 }

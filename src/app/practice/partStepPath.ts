@@ -23,7 +23,7 @@ export async function findUrlOfStepThatExplainsAnswer(
   const stepOfMistake = entered === undefined ? undefined : part.findStepOfMistake?.(entered)
   const keySteps = (scenario.beats ?? []).filter(({ at }) => at === (stepOfMistake ?? part.at))
   const [cursor] = findStepNumbersOfKeySteps(recording, keySteps, true)
-  if (cursor === undefined) throw new Error(`The run has no key step for “${part.label}”.`)
+  if (cursor === undefined) throw new Error(`The run has no step for “${part.label}”.`)
   const tree = { branches: [{ origin: undefined }] }
   const path = formatLink(
     { source: { builtIn: undefined }, scenario, tree, branch: 0, cursor, recording },

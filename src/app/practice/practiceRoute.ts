@@ -11,7 +11,7 @@ export type PracticeRoute =
       readonly ok: true
       readonly type?: ExerciseType
       readonly seed?: number
-      readonly exerciseQuery?: string
+      readonly ownValuesQuery?: string
       /** A teacher's problem, which has no form for its values. */
       readonly own?: OwnProblem
     }
@@ -33,7 +33,7 @@ export function parsePracticeRoute(rest: string, types: readonly ExerciseType[])
     }
   }
   if (seedParts[0] === 'given') return parseOwnProblemRoute(type, seedParts.slice(1).join('/'))
-  if (seedParts[0] === 'exercise' || !type.load) return { ok: true, type, exerciseQuery: seedParts.slice(1).join('/') }
+  if (seedParts[0] === 'exercise' || !type.load) return { ok: true, type, ownValuesQuery: seedParts.slice(1).join('/') }
   const seed = seedParts.join('/')
   if (seed === '') return { ok: true, type }
   if (/^\d+$/.test(seed) && Number.isSafeInteger(Number(seed))) return { ok: true, type, seed: Number(seed) }

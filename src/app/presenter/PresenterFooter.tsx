@@ -47,7 +47,7 @@ export function PresenterFooter({
     >
       <p className={styles.caption}>
         {current !== undefined && (
-          <span className={styles.number} role="img" aria-label={`Screen ${current}`} data-screen-number>
+          <span className={styles.number} role="img" aria-label={`Slide ${current}`} data-screen-number>
             {current}
           </span>
         )}

@@ -46,7 +46,7 @@ function ButtonOrList() {
       list.current?.focus()
       if (list.current || hasVisibleControlOnPage()) return
       discardSettingChanges()
-      showInfoNotice('This screen has no settings', [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
+      showInfoNotice('This page has no settings', [], { ...NOTICE_UNTIL_STEP_CHANGES, isBesideTopicLine: true })
     }
     // The document gets a key after the open menus, and before the shortcuts, which listen on the window.
     document.addEventListener('keydown', handleKeyWhileOpen)

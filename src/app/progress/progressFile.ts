@@ -81,7 +81,7 @@ export function resetAllProgress(): void {
   const before = readAllProgress()
   studyProgressStore.update(() => NO_STUDY_PROGRESS)
   practiceProgressStore.update(() => NO_PRACTICE_PROGRESS)
-  showInfoNotice('Your progress was reset', ['All finished stops, lessons and practice scores were deleted.'], {
+  showInfoNotice('Your progress was reset', ['All finished steps, lessons and practice scores were deleted.'], {
     ...NOTICE_UNTIL_PAGE_CHANGES,
     action: { label: 'Undo', run: () => addProgress(before) },
   })

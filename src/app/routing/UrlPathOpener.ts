@@ -111,8 +111,8 @@ export class UrlPathOpener {
     this.#requestedPath = found
     this.isReplacingView = false
     this.#writer.cancelScheduledWrite()
-    // The text in an exercise's fields has its own percent-encoding, and may end with punctuation.
-    const hasTypedText = /^\/practice\/.*\/exercise\/\w+=|\/exercise\/.*%0A/.test(found)
+    // The text in a problem's fields has its own percent-encoding, and may end with punctuation.
+    const hasTypedText = /^\/practice\/.*\/exercise\/\w+=|exercise\/(?:question=|.*%0A)/.test(found)
     const path = found.length > MAX_LINK_LENGTH || hasTypedText ? found : repairLinkPath(found)
     if (path === HOME_PATH) return this.#openHome()
     const fixedPage = parseFixedPagePath(path)

@@ -101,8 +101,8 @@ export class UrlWriter {
   /** Writes the state of a lab page to the URL. Does nothing if another page is now shown. */
   savePageState(lab: string, id: string, rest: string): void {
     const { page } = mainView.getState()
-    if (page?.kind !== 'lab' && page?.kind !== 'practice') return
-    const isOpen = page.kind === 'lab' ? page.lab === lab && page.id === id : page.rest.startsWith(`/${id}/exercise`)
+    if (page?.kind !== 'lab') return
+    const isOpen = page.lab === lab && page.id === id
     if (!isOpen || page.rest === rest || this.hasUrlChanged()) return
     const changed = { ...page, rest }
     showPageInMainView(changed)

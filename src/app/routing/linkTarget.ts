@@ -40,7 +40,7 @@ export interface LinkOpeningError {
 export const TOO_LARGE_FOR_LINK_MARKER = 'unlinked'
 
 const LAB_LOAD_ERROR: LinkOpeningError = {
-  title: 'Could not load the lab for this link',
+  title: 'Could not load the topic for this link',
   lines: ['Check your connection.'],
   canRetry: true,
 }
@@ -80,7 +80,7 @@ async function loadRun(path: string, labs: readonly Lab[]): Promise<LinkTarget |
   const { link } = parsed
   if (lab === undefined) {
     const titles = labs.map(({ id, title }) => `${title} (${id})`)
-    return { title: `There is no lab named “${link.lab}”`, lines: [`Available labs: ${titles.join(', ')}.`] }
+    return { title: `There is no topic named “${link.lab}”`, lines: [`Available topics: ${titles.join(', ')}.`] }
   }
   for (const { name, opensInKeySteps } of lab.scenarios) if (opensInKeySteps) scenariosThatOpenInKeyStepsMode.add(name)
   const hasStep = Boolean(path.split('/')[3])

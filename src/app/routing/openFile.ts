@@ -119,7 +119,7 @@ export async function openFile(file: File, others: readonly File[], isCurrent: (
     return showError([
       error instanceof RangeError
         ? error.message
-        : 'Could not load the lab for this file. Check your connection, then try again.',
+        : 'Could not load the topic for this file. Check your connection, then try again.',
     ])
   }
   if (!isCurrent()) return

@@ -7,15 +7,16 @@ import { Button } from '../../ui/controls/Button.tsx'
 import { navigateToPath } from '../routing/openPath.ts'
 import styles from './TopicBreadcrumb.module.css'
 
-const LABELS = { problem: 'Back to the problem', exercise: 'Back to the exercise', live: 'Back to the live system' }
+const LABELS = { problem: 'Back to the problem', live: 'Back to the live system' }
 
 /**
- * If a practice problem, an exercise or a live system opened this run, adds a button before `children` that returns to
+ * If a problem or a live system opened this run, adds a button before `children` that returns to
  * that page. In presenter mode, only a live system has the button.
  */
 export function BackToExerciseLink({ opened, children }: { opened: RunWithoutCursor; children: ReactNode }) {
   const presenting = useIsPresenting()
-  const origin = builtInScenarioNameOf(opened) === undefined ? findPageThatOpenedRun(opened.scenario) : undefined
+  const isLesson = (opened.scenario.own_lesson ?? builtInScenarioNameOf(opened)) !== undefined
+  const origin = isLesson ? undefined : findPageThatOpenedRun(opened.scenario)
   if (origin === undefined || (presenting && origin.kind !== 'live')) return children
   return (
     <div className={styles.withBackButton} data-run-origin>

@@ -3,6 +3,7 @@ import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import type { LabViews } from '../../labs/lab.ts'
+import { notationOf } from '../../narration/notationOf.ts'
 import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
 import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
@@ -67,6 +68,7 @@ function NoticeOfLab({ opened, views, namesRemedy, offeredRemedy, isSpokenOnly }
   const isSearching = useRunAnalysis(needsSearch)
   const found = userError ? userError.remedy : needsSearch ? analysisOf(opened)?.next?.stuck?.remedy : undefined
   const remedy = labRemedy ?? (first && found)
+  const { write } = notationOf(protocol, scenario)
   const applyRemedy = () => {
     if (labRemedy) labRemedy.run()
     else if (found) performActionsAndPlay(found.actions)
@@ -90,15 +92,15 @@ function NoticeOfLab({ opened, views, namesRemedy, offeredRemedy, isSpokenOnly }
       {(first || violation) && (
         <p className={repeatsHeadline || isSpokenOnly ? 'visually-hidden' : undefined}>
           {violation && <span className={violation.isBroken ? styles.broken : undefined}>{violation.says} </span>}
-          {first && sentenceToText(first.says).replace(/[.]?$/, '.')}
+          {first && write(sentenceToText(first.says)).replace(/[.]?$/, '.')}
           {others.length > 0 &&
             ` There ${others.length === 1 ? 'is 1 more problem' : `are ${others.length} more problems`}.`}
-          {namesRemedy && remedy && ` ${remedy.label}.`}
+          {namesRemedy && remedy && ` ${write(remedy.label)}.`}
         </p>
       )}
-      {!namesRemedy && !isSpokenOnly && remedy && remedy.label !== offeredRemedy && (
+      {!namesRemedy && !isSpokenOnly && remedy && write(remedy.label) !== offeredRemedy && (
         <Button className={styles.remedy} onClick={applyRemedy}>
-          {remedy.label}
+          {write(remedy.label)}
         </Button>
       )}
     </div>

@@ -12,6 +12,7 @@ import { FeatureSlot } from '../../ui/slots.tsx'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { useLabTitle } from '../header/useCurrentTopic.ts'
+import { OwnSystemButton } from '../own-system/OwnSystemButton.tsx'
 import { useMarkLessonFinished } from '../progress/useMarkLessonFinished.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { ViolationAlert } from '../sidebar/invariantReports.tsx'
@@ -51,7 +52,9 @@ export function RunPageGrid({ lab, views, run, WholeRunScope, children }: LabRun
   const summary = <SummaryCard hasNotice={page.isNoticeInSummary} />
   const topicLine = (
     <BackToExerciseLink opened={run}>
-      <TopicBreadcrumb opened={run} lessons={views.lessons} />
+      <OwnSystemButton page={page}>
+        <TopicBreadcrumb opened={run} lessons={views.lessons} />
+      </OwnSystemButton>
     </BackToExerciseLink>
   )
   return (

@@ -1,3 +1,4 @@
+import { isUnchangedOwnLesson } from '../../engine/scenario/scenario.ts'
 import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
@@ -80,4 +81,4 @@ export function useRunPage(given: Pick<RunPage, 'views' | 'run' | 'isLayer'>, ru
 }
 
 export const isLessonRun = ({ source, branch, scenario }: RunWithoutCursor): boolean =>
-  source.builtIn !== undefined && branch === 0 && scenario.beats !== undefined
+  branch === 0 && scenario.beats !== undefined && (source.builtIn !== undefined || isUnchangedOwnLesson(scenario))

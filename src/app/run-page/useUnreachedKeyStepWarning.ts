@@ -24,6 +24,6 @@ export function useUnreachedKeyStepWarning(opened: RunWithoutCursor | undefined)
     if (misspelled.length > 0) showInfoNotice('Some checks may be misspelled', misspelled, NOTICE_UNTIL_PAGE_CHANGES)
     const lines = unreachedKeyStepWarnings(recording, scenario.beats)
     if (lines.length === 0) return
-    showInfoNotice('Some key steps do not occur in this run', lines, NOTICE_UNTIL_PAGE_CHANGES)
+    showInfoNotice('Some main steps do not occur in this run', lines, NOTICE_UNTIL_PAGE_CHANGES)
   }, [recording, scenario, protocol])
 }

@@ -113,12 +113,27 @@ function mixKinds(ranked: readonly RankedDocument[], kindOf: (id: SearchDocument
     .sort(descendingBy('score'))
 }
 
+const entryOf = (id: SearchDocument['id']): SearchEntry | undefined =>
+  typeof id === 'number' ? entries[id] : undefined
+
+/**
+ * Keeps one result for each content, at the rank of its best match. A lecture needs a speaker, so a lesson or a chapter
+ * replaces it if that matches as much of the query.
+ */
+function mergeSharedContent(ranked: readonly RankedDocument[]): RankedDocument[] {
+  return [...Map.groupBy(ranked, ({ id }) => entryOf(id)?.content ?? id).values()].flatMap((group) => {
+    const [best] = group
+    if (best === undefined) return []
+    const forSelfStudy = group.find(({ id, share }) => entryOf(id)?.kind !== 'lecture' && share >= best.share)
+    return { ...best, id: (forSelfStudy ?? best).id }
+  })
+}
+
 /** Returns the search of the page that is open. */
 export function createSearch(context: SearchContext): (query: string) => SearchOutcome {
   const commands = indexItemsBy(context.commands, ({ id }) => id)
   indexCommands([...commands.values()])
   const readQuery = createQueryReader(index, vocabulary)
-  const entryOf = (id: SearchDocument['id']) => (typeof id === 'number' ? entries[id] : undefined)
   const weightOf = (id: SearchDocument['id']): number => {
     const entry = entryOf(id)
     if (entry === undefined) return 1
@@ -132,10 +147,7 @@ export function createSearch(context: SearchContext): (query: string) => SearchO
   return (query) => {
     const words = readQuery(query)
     const ranked = rankDocuments(words, weightOf)
-    const matches = mixKinds(
-      ranked.filter(({ isMatch }) => isMatch),
-      (id) => entryOf(id)?.kind,
-    )
+    const matches = mixKinds(mergeSharedContent(ranked.filter(({ isMatch }) => isMatch)), (id) => entryOf(id)?.kind)
       .slice(0, MAX_RESULTS)
       .flatMap(({ id }): EntryResult | AppCommand | [] => {
         const entry = entryOf(id)

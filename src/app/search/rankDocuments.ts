@@ -70,6 +70,8 @@ export function weighMatchedWords(text: string, words: readonly QueryWord[]): nu
 export interface RankedDocument {
   readonly id: SearchDocument['id']
   readonly score: number
+  /** The share of the query that the document matches, from 0 to 1. */
+  readonly share: number
   /** Whether the document matches enough of the query to be listed. */
   readonly isMatch: boolean
 }
@@ -97,7 +99,7 @@ export function rankDocuments(
   return [...sums]
     .map(([id, { name, score, rarity }]) => {
       const share = rarity / totalRarity
-      return { id, name, score: score * share ** 2 * weightOf(id), isMatch: share >= MIN_MATCHED_SHARE }
+      return { id, name, score: score * share ** 2 * weightOf(id), share, isMatch: share >= MIN_MATCHED_SHARE }
     })
     .sort(descendingBy('score'))
     .slice(0, MAX_CANDIDATES)

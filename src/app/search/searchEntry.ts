@@ -43,6 +43,8 @@ export interface SearchEntry {
   readonly source?: string | undefined
   readonly target: SearchTarget
   readonly passages: readonly SearchPassage[]
+  /** Entries that teach the same content have the same number. The search lists only one of them. */
+  readonly content?: number
 }
 
 /** The texts by which an entry or a command is found. */

@@ -1,46 +1,50 @@
-import { type ComponentType, useEffect, useMemo, useRef, useState } from 'react'
+import { useEffect, useMemo, useRef, useState } from 'react'
 import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { findById } from '../../engine/text/collections.ts'
-import type { LabPageProps, LabWithContents } from '../../labs/lab.ts'
+import type { LabWithContents } from '../../labs/lab.ts'
 import { findCourseTopic, formatTopicPath } from '../../labs/topics.ts'
 import { parseKeyStepHeadline } from '../../narration/story/keyStepClaims.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { useCurrentLectureStopStore, useIsStudying } from '../../store/presentedStop.ts'
 import { type PageRoute, useIsPresenting } from '../../store/view.ts'
+import { lazyComponent } from '../../ui/lazyComponent.ts'
 import { LectureHeadlineContext } from '../../ui/narration/lectureClaimContext.ts'
 import { LabPageTopicContext } from '../../ui/page/LabPageFrame.tsx'
 import { usePageBoxMeasurement } from '../../ui/page/pageBox.ts'
 import { useScreenToggles } from '../../ui/page/useScreenToggles.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
+import { TeacherActionsContext, type TeacherActionsProps } from '../practice/own-values/teacherActions.ts'
 import { TopicLine } from '../presenter/TopicLine.tsx'
 import { savePageStateInUrl } from '../routing/links.ts'
 import styles from './LabPageHost.module.css'
-import { findLoadedLabPage, loadLabPage } from './labLoaders.ts'
+import { findLoadedLabPage, loadLabPage } from './labPages.ts'
 
 type LabPageRoute = Extract<PageRoute, { kind: 'lab' }>
 
-const loadComparePage = async (): Promise<ComponentType<LabPageProps>> =>
-  (await import('../compare/CompareRunsPage.tsx')).CompareRunsPage
+const OwnProblemActions = lazyComponent(
+  async () => (await import('../practice/own/OwnProblemActions.tsx')).OwnProblemActions,
+)
+const renderTeacherActions = (props: TeacherActionsProps) => <OwnProblemActions {...props} />
 
 /** A lab page that is not a run, such as an experiment. It is loaded on demand and fills the space below the header. */
 export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPageRoute }) {
   const entry = findById(lab.pages, page.id)
-  const [Content, setContent] = useState(() => entry && findLoadedLabPage(entry.load ?? loadComparePage))
+  const [Content, setContent] = useState(() => entry && findLoadedLabPage(entry))
   useEffect(() => {
     let isCurrent = true
     if (entry === undefined) return
-    loadLabPage(entry.load ?? loadComparePage).then(
+    loadLabPage(lab, entry).then(
       (loaded) => isCurrent && setContent(() => loaded),
       () => showLoadErrorNotice(`“${entry.title}”`),
     )
     return () => {
       isCurrent = false
     }
-  }, [entry])
+  }, [lab, entry])
   const isStudying = useIsStudying()
   // In a chapter, the headline of a live system sets the task, so it stays while the student works on it.
   const claim = useKeyStepHeadline(page, isStudying && entry?.isLive === true)
@@ -68,12 +72,14 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       {Content && (
         <LectureHeadlineContext value={claim}>
           <LabPageTopicContext value={topic && { title: topic.title, path: formatTopicPath(topic) }}>
-            <Content
-              runs={entry?.runs}
-              lab={lab.id}
-              urlState={page.rest}
-              saveUrlState={(rest) => savePageStateInUrl(page.lab, page.id, rest)}
-            />
+            <TeacherActionsContext value={renderTeacherActions}>
+              <Content
+                runs={entry?.runs}
+                lab={lab.id}
+                urlState={page.rest}
+                saveUrlState={(rest) => savePageStateInUrl(page.lab, page.id, rest)}
+              />
+            </TeacherActionsContext>
           </LabPageTopicContext>
         </LectureHeadlineContext>
       )}

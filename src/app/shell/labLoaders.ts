@@ -1,5 +1,5 @@
-import { type ComponentType, useEffect, useState } from 'react'
-import type { Lab, LabPageProps, LabViews, LabWithContents } from '../../labs/lab.ts'
+import { useEffect, useState } from 'react'
+import type { Lab, LabViews, LabWithContents } from '../../labs/lab.ts'
 import { COMPARISON_PAGE_ID } from '../../store/compareSide.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { lazyComponent } from '../../ui/lazyComponent.ts'
@@ -34,7 +34,7 @@ const viewsResource = createLabResource<LabViews>(async (lab) => {
 const COMPARE_PAGE_ENTRY = {
   id: COMPARISON_PAGE_ID,
   title: 'Compare two runs',
-  hint: 'Any two scenarios, branches or settings, side by side',
+  hint: 'Any two scenarios, runs or settings, side by side',
 }
 const contentsResource = createLabResource<LabWithContents>(async (lab) => {
   const [contents, { default: titles }] = await Promise.all([lab.loadContents(), import('virtual:scenario-titles')])
@@ -46,19 +46,6 @@ export const loadLabViews = viewsResource.load
 
 /** Loads a lab together with its list of scenarios and pages. */
 export const loadLabWithContents = contentsResource.load
-
-type LabPageLoader = () => Promise<ComponentType<LabPageProps>>
-
-const loadedPages = new Map<LabPageLoader, ComponentType<LabPageProps>>()
-
-/** Loads the component of a page that is not a run. `findLoadedLabPage` then returns it at once. */
-export async function loadLabPage(load: LabPageLoader): Promise<ComponentType<LabPageProps>> {
-  const Page = loadedPages.get(load) ?? (await load())
-  loadedPages.set(load, Page)
-  return Page
-}
-
-export const findLoadedLabPage = (load: LabPageLoader): ComponentType<LabPageProps> | undefined => loadedPages.get(load)
 
 export const loadLabsWithContents = (labs: readonly Lab[]): Promise<LabWithContents[]> =>
   Promise.all(labs.map(loadLabWithContents))
@@ -85,7 +72,7 @@ function useLabResource<Part>(resource: LazyLabResource<Part>, lab: Lab | undefi
     if (lab !== undefined && part === undefined) {
       resource.load(lab).then(
         () => setLoadCount((count) => count + 1),
-        () => showLoadErrorNotice(`the lab “${lab.title}”`),
+        () => showLoadErrorNotice(`the topic “${lab.title}”`),
       )
     }
   }, [resource, lab, part])

@@ -23,8 +23,8 @@ const VIEWER_MARKUP = `<main>
 <nav aria-label="Lecture controls">
 <button id="present" title="Full screen (P)">Present</button>
 <button id="open-speaker" title="Show the notes in a second window (S)">Speaker view</button>
-<button id="back" aria-label="Previous screen" title="Previous screen (←)">←</button>
-<button id="forward" aria-label="Next screen" title="Next screen (→)">→</button>
+<button id="back" aria-label="Previous slide" title="Previous slide (←)">←</button>
+<button id="forward" aria-label="Next slide" title="Next slide (→)">→</button>
 </nav>
 <p id="position"></p>
 </footer>

@@ -45,7 +45,7 @@ export function startExportedLectureViewer(): void {
 
   function describePosition(isSpeaker: boolean): string {
     if (typed === '') return `${screens[index]?.number} of ${lastNumber}${isBlank && isSpeaker ? ' (blank)' : ''}`
-    return Number(typed) > lastNumber ? `There is no screen ${typed}` : `Press Enter to go to screen ${typed}`
+    return Number(typed) > lastNumber ? `There is no slide ${typed}` : `Press Enter to go to slide ${typed}`
   }
 
   function render(page: Document): void {
@@ -66,7 +66,7 @@ export function startExportedLectureViewer(): void {
     find('blank', page).hidden = isSpeaker || !isBlank
     // The audience's window never contains the notes or the next headline.
     if (!isSpeaker) return
-    write('notes', screen.notes ?? 'This screen has no notes.')
+    write('notes', screen.notes ?? 'This slide has no notes.')
     write('upcoming', screens[index + 1]?.headline ?? 'End of the lecture')
   }
 

@@ -20,6 +20,7 @@ import { trySuggestion, useAskedQuestion } from '../outcome/askedQuestion.ts'
 import { OutcomeTableButton } from '../outcome/OutcomeTableButton.tsx'
 import { OutcomeTablePreview } from '../outcome/OutcomeTablePreview.tsx'
 import { suggestNextChange } from '../outcome/suggestNextChange.ts'
+import { findNextSystemLesson, runOwnLessonCommand } from '../own-system/ownLessons.ts'
 import { navigateToPath } from '../routing/openPath.ts'
 import { LabContext } from '../run-page/labContext.ts'
 import { RunFailureNotice } from '../run-page/RunFailureNotice.tsx'
@@ -56,7 +57,7 @@ function CardOfRun({ opened, views, hasNotice }: SummaryCardProps & { opened: Lo
   // On a phone, the main button replaces Next, which has no step left to go to.
   const dock = useNextButtonSlot(({ element }) => (isPhone && isInSidebar ? element : null))
   const isSuggestionFirst = isOutcome && suggestion !== undefined
-  const onward = useNextTopicButton(next, dock !== null && isSuggestionFirst)
+  const onward = useNextTopicButton(next, opened, dock !== null && isSuggestionFirst)
   const main = isSuggestionFirst
     ? {
         children: suggestion.label,
@@ -148,12 +149,15 @@ function buildCardContent(opened: LoadedRun, views: LabViews) {
 }
 
 /** During a lecture, the button continues the lecture instead of opening the next topic. */
-function useNextTopicButton(next: LessonLink | undefined, isShort: boolean) {
+function useNextTopicButton(next: LessonLink | undefined, { scenario }: LoadedRun, isShort: boolean) {
   const continuesLecture = useLecture(isInLecture)
+  const ownLesson = findNextSystemLesson(scenario)
+  const open = (path: string) =>
+    ownLesson === undefined ? navigateToPath(path) : runOwnLessonCommand('continueOnSameSystem', ownLesson, scenario)
   return (
     next && {
       children: continuesLecture ? 'Continue the lecture' : isShort ? 'Next lesson' : `Next: ${next.title}`,
-      onClick: () => (continuesLecture ? stepThroughLecture(1) : navigateToPath(next.path)),
+      onClick: () => (continuesLecture ? stepThroughLecture(1) : open(next.path)),
       'data-next-topic': true,
     }
   )

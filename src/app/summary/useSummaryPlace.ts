@@ -16,10 +16,7 @@ export type SummaryPlace = HTMLElement | 'sidebar' | 'overFigure' | 'offered'
 export type SummaryTiming = 'atEnd' | 'onRequest' | 'never'
 
 const isWrittenLesson = (opened: LoadedRun, { lessons }: LabViews): boolean =>
-  opened.source.builtIn !== undefined &&
-  opened.branch === 0 &&
-  lessons !== undefined &&
-  getRunSummaryTexts(opened, lessons).summary !== undefined
+  lessons !== undefined && getRunSummaryTexts(opened, lessons).summary !== undefined
 
 /**
  * Returns where the summary card goes, or undefined before the end of the run. A lesson's summary never takes space

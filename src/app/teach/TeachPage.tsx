@@ -32,15 +32,15 @@ const formatStopCount = ({ sections }: LectureOutline) =>
 const presentBuiltInLecture = (id: string) =>
   void loadBuiltInLecture(id).then(presentLecture, () => showLoadErrorNotice('the lecture'))
 
-/** Everything for instructors: the prepared lectures, the chapters, their own lectures, assignments and exports. */
+/** Everything for instructors: their own lectures, the prepared lectures, the chapters, assignments and exports. */
 export function TeachPage() {
   return (
     <GuidePage id="teach" title="Teach" description="Present in class, build your own lecture and create assignments.">
       <div className={styles.columns}>
         <div className={styles.lectures}>
+          <OwnLectures />
           <PreparedLectures />
           <ChaptersToPresent />
-          <OwnLectures />
           <PreparedAssignments />
         </div>
         <aside className={`${guide.panel} ${styles.aside}`}>

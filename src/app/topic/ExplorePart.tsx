@@ -51,7 +51,9 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
           </Fragment>
         ))}
         <h3>Your own runs</h3>
-        <LinkRow label="New scenario" hint="Start with an empty system" onClick={() => void openNewScenario(lab)} />
+        {!topic.build && (
+          <LinkRow label="New scenario" hint="Start with an empty system" onClick={() => void openNewScenario(lab)} />
+        )}
         <EntryRow {...describe(COMPARISON_PAGE_ID)} />
       </DisclosureRow>
     </section>

@@ -29,7 +29,9 @@ export function LearnPart({ topic }: { topic: CourseTopic }) {
   return (
     <section className={`${guide.panel} ${styles.learn}`} aria-label="Learn">
       <h2>Learn</h2>
-      <p>Follow the chapter, in about {chapter.minutes} minutes.</p>
+      <p>
+        Follow the chapter: {stops.length} steps, about {chapter.minutes} minutes.
+      </p>
       <PrerenderedSvg size={TOPIC_THUMBNAIL_SIZE} markup={pictures.covers[topic.id] ?? ''} />
       <ProgressTicks stops={stops} />
       <ol className={styles.sections} data-expanded={isExpanded}>

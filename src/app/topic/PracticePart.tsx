@@ -3,7 +3,7 @@ import { createArray } from '../../engine/text/collections.ts'
 import { setPredictMode } from '../../features/predict/quizControls.ts'
 import type { CourseTopic } from '../../labs/catalog.ts'
 import type { LabWithContents } from '../../labs/lab.ts'
-import { formatProblemExercisePath } from '../../problems/exercisePath.ts'
+import { listOwnValuesPagesOfTopic } from '../../labs/topics.ts'
 import { EXERCISE_TYPES } from '../../problems/exerciseTypes.ts'
 import { countCorrectResults, findProblemTypeProgress, PROBLEMS_PER_SET } from '../practice/practiceProgress.ts'
 import { usePracticeProgress } from '../practice/practiceStore.ts'
@@ -15,7 +15,7 @@ import { DisclosureRow, LinkRow } from './LinkRow.tsx'
 import styles from './TopicPage.module.css'
 import { describeTopicEntry } from './topicEntries.ts'
 
-/** The topic's problems, the forms for a student's own exercise, the challenges and Predict mode. */
+/** The topic's problems, the forms for a student's own values, the challenges and Predict mode. */
 export function PracticePart({ topic, lab }: { topic: CourseTopic; lab: LabWithContents }) {
   const finished = useStudyProgress(({ lessons }) => lessons)
   const { problems, challenges, predict } = topic
@@ -29,7 +29,7 @@ export function PracticePart({ topic, lab }: { topic: CourseTopic; lab: LabWithC
       <h2>Practice</h2>
       <p>Test yourself before the exam.</p>
       <ProblemList topic={topic} />
-      <ExerciseLinks topic={topic} />
+      <OwnValuesLinks topic={topic} />
       {challenges && (
         <DisclosureRow
           Icon={Flag}
@@ -83,12 +83,12 @@ function ProblemList({ topic }: { topic: CourseTopic }) {
   )
 }
 
-/** A topic without exercise pages uses the forms of its problem types. */
-function ExerciseLinks({ topic }: { topic: CourseTopic }) {
-  const links = topic.exercises
-    ? Object.entries(topic.exercises).map(([page, label]) => ({ label, path: `/${topic.lab}/${page}` }))
-    : listTypesOfTopic(topic).map(({ id, title }) => ({ label: title, path: formatProblemExercisePath(id) }))
-  const row = { Icon: Pencil, label: 'Enter your own exercise' }
+function OwnValuesLinks({ topic }: { topic: CourseTopic }) {
+  const links = listOwnValuesPagesOfTopic(topic).map(({ lab, id, subject }) => ({
+    label: subject,
+    path: `/${lab}/${id}`,
+  }))
+  const row = { Icon: Pencil, label: 'Solve with your own values' }
   if (links.length <= 1) return links[0] && <LinkRow {...row} path={links[0].path} />
   return (
     <DisclosureRow {...row}>

@@ -59,6 +59,7 @@ export const SCENARIO_FIELDS: FieldTable<Scenario> = {
   files: 'all',
   summary: 'lecture',
   basedOn: 'lecture',
+  own_lesson: 'lecture',
   may: 'lecture',
   expect: 'lecture',
   hints: 'lecture',

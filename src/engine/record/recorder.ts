@@ -95,7 +95,7 @@ export class Recorder<S, M, T, C> {
       this.recording = fork.recording.prefix(fork.cursor)
       this.run.toEnd(fork.cursor)
       if (kernel.steps !== fork.cursor)
-        throw new RangeError(`Cannot branch at step ${fork.cursor}, because the run has no such step`)
+        throw new RangeError(`Cannot change the run at step ${fork.cursor}, because the run has no such step`)
       const past = this.recording.frame(fork.cursor)
       kernel.attach(this.#createObserver(), (index) => past.state(kernel.addresses[index] as Address) as S)
     }

@@ -8,10 +8,10 @@ import type { Address } from '../kernel/role.ts'
  */
 export type SentenceSegment =
   | string
-  /** `label` is shown in place of the address. */
+  /** `label` is shown in place of the address, the call or the key. */
   | { readonly node: Address; readonly label?: string }
-  | { readonly call: string }
-  | { readonly key: Address }
+  | { readonly call: string; readonly label?: string }
+  | { readonly key: Address; readonly label?: string }
   | { readonly change: string }
   | { readonly wrong: string }
   | { readonly condition: string }
@@ -54,13 +54,13 @@ export function sentenceToText(sentence: Sentence): string {
 }
 
 /** Matches text that already has the noun for the next key, such as "Key " or "keys 8 and ". */
-const ENDS_WITH_KEY_NOUN = /\b(key |keys (\d+(, | and ))*)$/i
+const ENDS_WITH_KEY_NOUN = /\b(key |keys (k?\d+(, | and ))*)$/i
 
 function segmentToText(segment: SentenceSegment, before: string): string {
   if (typeof segment === 'string') return segment
   if ('node' in segment) return segment.label ?? String(segment.node)
-  if ('call' in segment) return segment.call
-  if ('key' in segment) return ENDS_WITH_KEY_NOUN.test(before) ? String(segment.key) : `key ${segment.key}`
+  if ('call' in segment) return segment.label ?? segment.call
+  if ('key' in segment) return `${ENDS_WITH_KEY_NOUN.test(before) ? '' : 'key '}${segment.label ?? segment.key}`
   if ('condition' in segment) return segment.condition
   return 'change' in segment ? segment.change : segment.wrong
 }

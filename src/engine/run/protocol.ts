@@ -8,6 +8,7 @@ import type { StepEvent } from '../kernel/observer.ts'
 import type { RandomStream } from '../kernel/random.ts'
 import type { Address, ProtocolBehavior } from '../kernel/role.ts'
 import type { RunningWorld, UserOperation, World } from '../kernel/world.ts'
+import type { Notation } from '../record/notation.ts'
 import type { Sentence, StepExplanation, StepTimelineAnnotation } from '../record/stepNote.ts'
 import type { ValidationError } from '../scenario/createExpectedGotError.ts'
 import type { ScenarioParsingRules } from '../scenario/parse.ts'
@@ -222,6 +223,8 @@ export interface VerdictChangeMilestones {
  */
 export interface ProtocolNarration<S, M> {
   readonly facts?: FactNarrator
+  /** Returns the notation that a scenario's `config` asks for, if any. Read it with `notationOf`. */
+  notation?(config: unknown): Notation | undefined
   /** Returns the milestones of the property with this name, if it has any. */
   milestonesOfProperty?(name: string): VerdictChangeMilestones | undefined
   /** Returns a short description of an event, if the default text for a message or timer is not informative enough. */

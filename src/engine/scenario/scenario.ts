@@ -173,6 +173,8 @@ export interface Scenario<Config = unknown, Action extends ScenarioAction = Scen
   readonly summary: string
   /** The built-in scenario that this scenario is an edited copy of. The title and summary describe the edits. */
   readonly basedOn?: string
+  /** Set by "Use my numbers": the built-in lesson that this run repeats, and the texts of its form. */
+  readonly own_lesson?: { readonly name: string; readonly values: Readonly<Record<string, string>> }
   readonly seed: number
   readonly network: NetworkConfig
   /** The lab-specific configuration, validated by the lab's schema. */
@@ -247,6 +249,10 @@ export function markScenarioChangedAtStep(scenario: Scenario, step: number): Sce
   const isEarlier = step < (scenario.changed_at_step ?? Number.POSITIVE_INFINITY)
   return scenario.beats !== undefined && isEarlier ? { ...scenario, changed_at_step: step } : scenario
 }
+
+/** Whether the scenario is a lesson on the user's system whose summary and key steps still describe its run. */
+export const isUnchangedOwnLesson = ({ own_lesson, summary, changed_at_step }: Scenario): boolean =>
+  own_lesson !== undefined && summary !== '' && changed_at_step === undefined
 
 /** Returns the scenario with the contents of the files that it refers to. */
 export function withScenarioFiles(scenario: Scenario, files: Scenario['files']): Scenario {

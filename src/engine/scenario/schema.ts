@@ -14,6 +14,8 @@ import {
 /** The maximum number of actions in a scenario, of nodes in a list, and of characters in a text field. */
 export const SCENARIO_LIMITS = { actions: 10_000, nodes: 1_000_000, text: 2_000 } as const
 
+const MAX_FORM_TEXT_LENGTH = 20_000
+
 /** Returns a schema for an integer in a range. All of its errors have the same message. */
 export function integerSchema(min: number, max: number, noun = 'an integer') {
   const expected = `${noun} from ${min} to ${max}`
@@ -404,6 +406,19 @@ export function scenarioSchema<L extends string, Config extends Schema, Step ext
     basedOn: optionalField(
       'If this scenario is an edited copy of a built-in scenario, the name of the original.',
       v.pipe(v.string(), v.regex(BUILT_IN_NAME, 'the name of a built-in scenario')),
+    ),
+    own_lesson: optionalField(
+      'The page sets this field when you run a lesson with “Use my numbers”. It does not change the run.',
+      strictObjectSchema({
+        name: withDescription(
+          'The name of the built-in lesson.',
+          v.pipe(v.string(), v.regex(BUILT_IN_NAME, 'the name of a built-in scenario')),
+        ),
+        values: withDescription(
+          'The text of each field of the form, by the field’s name.',
+          v.pipe(v.record(textSchema(40), textSchema(MAX_FORM_TEXT_LENGTH)), v.maxEntries(40, 'at most 40 fields')),
+        ),
+      }),
     ),
     seed: optionalField(
       'The random seed. The same seed always gives the same run.',

@@ -131,12 +131,11 @@ function findAmbiguity(rows: readonly string[][], delimiter: string | undefined)
 
 /**
  * Reads a table from a spreadsheet, a CSV file, a PDF or Markdown. A header decides the order of the columns and their
- * units. Without a header, the cells start in the column `firstColumn`. Returns undefined if the text is only one cell.
+ * units. Returns undefined if the text is only one cell.
  */
 export function parsePastedTable(
   text: string,
   columns: readonly PastedTableColumn[],
-  firstColumn = 0,
 ): ParsedInput<PastedRows> | undefined {
   if (text.length > MAX_PASTED_CHARACTERS) return invalidInputResult('The pasted table is too large.')
   const lines = splitPastedLines(removeListMarkers(normalizePastedText(text)))
@@ -162,7 +161,7 @@ export function parsePastedTable(
   const titles = used.map((i) => (hasHeader ? (table[0]?.[i] ?? '') : ''))
   const targets = hasHeader
     ? matchHeader(titles, columns)
-    : { ok: true as const, value: used.map((i) => firstColumn + i - (used[0] ?? 0)) }
+    : { ok: true as const, value: used.map((i) => i - (used[0] ?? 0)) }
   if (!targets.ok) return targets
   if (targets.value.some((index) => index >= columns.length))
     return invalidInputResult(`The pasted table has too many columns. ${listColumns(columns)}`)

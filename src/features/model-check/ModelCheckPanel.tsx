@@ -164,7 +164,7 @@ function CounterexampleButton({ counterexample }: { counterexample: NarratedCoun
     <Button
       weight="solid"
       onClick={() => (goal ? jumpToStep(goal.step) : useModelCheckStore.getState().showCounterexample())}
-      title="Show the run that the model checker has found. It opens as a new branch, and you can step through it with the → key."
+      title="Show the run that the model checker has found. It opens as a new run, and you can step through it with the → key."
     >
       <Play size={14} fill="currentColor" />{' '}
       {cursor === undefined

@@ -4,6 +4,7 @@ import type { QuizQuestion } from './question.ts'
 import { QUIZ_CHOICE_LETTERS } from './quizControls.ts'
 import type { QuizState } from './useQuiz.ts'
 import { useQuizChoiceOutlines } from './useQuizChoiceOutlines.ts'
+import { useQuizTextWriter } from './useQuizTextWriter.ts'
 
 type Props = { quiz: QuizState; question: QuizQuestion; figure: HTMLElement }
 
@@ -12,6 +13,7 @@ type Props = { quiz: QuizState; question: QuizQuestion; figure: HTMLElement }
  * choice.
  */
 export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
+  const write = useQuizTextWriter()
   const { choices, guess, choiceProps } = quiz
   const outlines = useQuizChoiceOutlines(figure, question.choices)
   const shown = guess ? distinctItems([guess, question.right]) : choices
@@ -28,7 +30,7 @@ export function QuizChoiceOverlay({ quiz, question, figure }: Props) {
         const at = choiceOutlines[0]?.badge
         return (
           <g key={choice.label} data-choice={choice.label} data-state={state} {...choiceProps(choice)}>
-            <title>{choice.label}</title>
+            <title>{write(choice.label)}</title>
             {choiceOutlines.map(({ shape }, i) =>
               'points' in shape ? <polyline key={i} {...shape} /> : <rect key={i} {...shape} />,
             )}

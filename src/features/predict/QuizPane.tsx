@@ -14,8 +14,10 @@ import { QuizFeedback } from './QuizFeedback.tsx'
 import { QuizPseudocode } from './QuizPseudocode.tsx'
 import { QUIZ_CHOICE_LETTERS } from './quizControls.ts'
 import type { QuizState } from './useQuiz.ts'
+import { useQuizTextWriter } from './useQuizTextWriter.ts'
 
 function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizState; title: string }) {
+  const write = useQuizTextWriter()
   const save = () => downloadFile('predictions.csv', 'text/csv', formatQuizAnswersAsCsv(title, answers, context))
   const startOver = () => {
     setQuizAnswers(context.recording, [])
@@ -28,9 +30,9 @@ function QuizResults({ quiz: { answers, steps, context }, title }: { quiz: QuizS
           <tr key={question.step}>
             <td>{formatStepNumber(context.recording, question.step)}</td>
             <td className={choice.isRight ? undefined : styles.wrong}>
-              {choice.isRight ? '✓' : '✕'} {choice.label}
+              {choice.isRight ? '✓' : '✕'} {write(choice.label)}
             </td>
-            <td>{question.right.label}</td>
+            <td>{write(question.right.label)}</td>
           </tr>
         ))}
       </Table>

@@ -6,6 +6,7 @@ import { formatNodeName } from '../../scene/nodeName.ts'
 import { closePanel } from '../../store/panel.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { LabeledSelect } from '../../ui/controls/LabeledSelect.tsx'
+import { useNotation } from '../../ui/narration/useNotation.ts'
 import type { DeliveryOrderOutcome, ReorderableMessage } from './deliveryOrders.ts'
 import styles from './OutcomeCard.module.css'
 import { formatDeliveryOrderCount, formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
@@ -20,6 +21,7 @@ interface Props {
 
 /** Describes one outcome, shows how many delivery orders lead to it, and lets the user watch one of these orders. */
 export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
+  const { write } = useNotation()
   const { results, violated } = outcome
   const [index, setIndex] = useState(0)
   const result = results[index] as DeliveryOrderOutcome
@@ -45,7 +47,7 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
       onFocus={preview}
       onKeyDown={onKeyDown}
     >
-      <h3>{formatOutcomeHeading(outcome, all)}</h3>
+      <h3>{write(formatOutcomeHeading(outcome, all))}</h3>
       <p>{formatDeliveryOrderCount(results.length, total)}</p>
       {violated.map((label) => (
         <p key={label} className={styles.violation}>
@@ -71,8 +73,8 @@ export function WhatIfOutcomeCard({ outcome, all, messages, onWatch }: Props) {
             const { label, from, to } = findById(messages, id) as ReorderableMessage
             return (
               <li key={id}>
-                The message <code dir="auto">{label}</code> from {formatNodeName(from)} arrives at {formatNodeName(to)}.
-                <small>{result.finds[i]}</small>
+                The message <code dir="auto">{write(label)}</code> from {write(formatNodeName(from))} arrives at{' '}
+                {write(formatNodeName(to))}.<small>{result.finds[i]}</small>
               </li>
             )
           })}

@@ -1,4 +1,5 @@
 import { formatNodeName } from '../../scene/nodeName.ts'
+import { useNotation } from '../../ui/narration/useNotation.ts'
 import { DataTable } from '../../ui/stage/TableView.tsx'
 import type { DeliveryOrderOutcome, ReorderableMessage } from './deliveryOrders.ts'
 import { formatOutcomeHeading, type WhatIfOutcome } from './outcomes.ts'
@@ -11,10 +12,11 @@ interface Props {
 
 /** All outcomes in one table, which is collapsed at first. */
 export function WhatIfOutcomeTable({ outcomes, messages }: Props) {
+  const { write } = useNotation()
   const formatOrder = ({ order }: DeliveryOrderOutcome) =>
     order
       .flatMap((id) => messages.filter((message) => message.id === id))
-      .map(({ label, to }) => `${label} to ${formatNodeName(to)}`)
+      .map(({ label, to }) => write(`${label} to ${formatNodeName(to)}`))
       .join(', then ')
   return (
     <details className={styles.table}>
@@ -24,7 +26,7 @@ export function WhatIfOutcomeTable({ outcomes, messages }: Props) {
         omitIfEmpty
         titles={['Outcome', 'Orders', 'Violated invariants', 'Example order']}
         rows={outcomes.map((outcome) => [
-          formatOutcomeHeading(outcome, outcomes),
+          write(formatOutcomeHeading(outcome, outcomes)),
           outcome.results.length,
           outcome.violated.join(', ') || 'none',
           formatOrder(outcome.results[0] as DeliveryOrderOutcome),

@@ -7,6 +7,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { useStepNumberFormatter } from '../../ui/hooks/useStepNumberFormatter.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
+import { useNotation } from '../../ui/narration/useNotation.ts'
 import type { CausalChain, CausalChainEntry } from './causalChain.ts'
 import { traceCauses, traceEffects } from './causalChain.ts'
 import { useLabContentForWhyPanel } from './labExplanations.ts'
@@ -55,6 +56,7 @@ const PAGE_SIZE = 8
 export function CausalChainList({ opened, question }: { opened: LoadedRun; question: WhyPanelQuestion }) {
   const { recording, protocol, listing, cursor, length } = opened
   const { tab, value } = question
+  const { write } = useNotation()
   const { wordTracing } = useLabContentForWhyPanel()
   const word = tab === 'causes' && wordTracing ? question.word : undefined
   const horizon = opened.frame.revealsFuture ? undefined : cursor
@@ -91,7 +93,7 @@ export function CausalChainList({ opened, question }: { opened: LoadedRun; quest
       {value && (
         <h3>
           Causes of the value of “{formatFieldPath(value.path, protocol.display?.fieldLabels)}” at{' '}
-          {formatNodeName(value.node)} (step {formatStepNumber(recording, at)})
+          {write(formatNodeName(value.node))} (step {formatStepNumber(recording, at)})
         </h3>
       )}
       {wordTrace && <h3>Steps that processed “{word}”, latest first</h3>}
@@ -125,6 +127,7 @@ export function CausalChainList({ opened, question }: { opened: LoadedRun; quest
 function CausalLinkRow({ link, isShown, isAsked }: { link: CausalChainEntry; isShown: boolean; isAsked: boolean }) {
   const { step, kind, relation, sentence, lineResults, counterfactual } = link
   const number = useStepNumberFormatter()(step)
+  const { write } = useNotation()
   return (
     <li data-link={kind}>
       <button
@@ -138,7 +141,7 @@ function CausalLinkRow({ link, isShown, isAsked }: { link: CausalChainEntry; isS
         {number}
       </button>
       <div className={styles.how}>
-        <span>{relation || 'The step that you asked about'}</span>
+        <span>{write(relation ?? '') || 'The step that you asked about'}</span>
         {!isAsked && (
           <Button weight="quiet" aria-label={`Why? Step ${number}`} onClick={() => openQuestionInWhyPanel({ step })}>
             Why?
@@ -152,7 +155,7 @@ function CausalLinkRow({ link, isShown, isAsked }: { link: CausalChainEntry; isS
             <span>{line}</span> <b>{result}</b>
           </p>
         ))}
-        {counterfactual && <p className={styles.otherwise}>{sentenceToText(counterfactual)}</p>}
+        {counterfactual && <p className={styles.otherwise}>{write(sentenceToText(counterfactual))}</p>}
       </div>
     </li>
   )

@@ -80,7 +80,7 @@ function GlossaryTab({ opened }: { opened: LoadedRun }) {
   const all = Object.keys(glossary).sort((a, b) => a.localeCompare(b, 'en'))
   const parts = {
     'Terms in this step': all.filter((term) => mentioned.includes(term)),
-    'Other terms in this lab': withoutItems(all, mentioned),
+    'Other terms in this topic': withoutItems(all, mentioned),
   }
   return Object.entries(parts).map(
     ([title, terms]) =>

@@ -3,13 +3,6 @@ import type { LabContentsDefinition } from '../lab.ts'
 export const chordTableOfContents: LabContentsDefinition = {
   pages: [
     {
-      id: 'exercise',
-      title: 'Enter your own exercise',
-      hint: 'Finger tables, lookups, joins and failures on a ring that you type',
-      load: async () => (await import('./pages/exercise/ChordExercisePage.tsx')).ChordExercisePage,
-      loadThumbnail: async () => (await import('./pages/exerciseThumbnails.tsx')).drawChordExerciseThumbnail,
-    },
-    {
       id: 'live',
       title: 'Live system',
       hint: 'Trade maintenance messages for correct lookups under churn',
@@ -39,14 +32,11 @@ export const chordTableOfContents: LabContentsDefinition = {
       hint: 'Run one scenario with the protocol from the slides, the paper and Zave',
       load: async () => (await import('./pages/variants/ChordVariantsPage.tsx')).ChordVariantsPage,
     },
-    {
-      id: 'hashing-exercise',
-      title: 'Enter a consistent hashing exercise',
-      hint: 'Your servers and keys, compared with mod N',
-      load: async () => (await import('./pages/hashing-exercise/HashingExercisePage.tsx')).HashingExercisePage,
-      loadThumbnail: async () => (await import('./pages/exerciseThumbnails.tsx')).drawHashingExerciseThumbnail,
-    },
   ],
+  workedTables: {
+    exercise: async () => (await import('./worked/RingTables.tsx')).WorkedRingTables,
+    'hashing-exercise': async () => (await import('./worked/HashingTables.tsx')).WorkedHashingTables,
+  },
   experimentsHint: 'Measure path length, load balance, failures and churn',
   blankScenario: 'chord-new',
 }

@@ -5,6 +5,7 @@ import { say } from '../../narration/sentence.ts'
 import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import { formatNodeId } from '../../protocols/dht/notation.ts'
 import { CHORD_POINTER_NAMES } from './model/pointerChanges.ts'
 
 /**
@@ -22,17 +23,18 @@ const askPointer: QuizQuestionGenerator<ChordConfig> = (step, trace) => {
   const pointers = sortIdsAscending(ids).flatMap((id) =>
     CHORD_POINTER_NAMES.map((kind): QuizChoice => {
       const [was, is] = [step.index - 1, step.index].map((cursor) => stateOf(id, cursor)?.[kind] ?? 'nil')
+      const current = typeof was === 'number' ? formatNodeId(was, trace.config.notation) : was
       const why =
         id === step.node
           ? ''
           : `, because only node ${step.node} runs in this step, and a node can change only its own pointers`
       return {
         label: `Node ${id}’s ${kind}`,
-        detail: `currently ${was}`,
+        detail: `currently ${current}`,
         isRight: was !== is,
         // A nil pointer has no arrow, so also highlight its row on the node card.
         figureSelector: `[data-pointer^="${kind} ${id} "]:not([data-tone=old]) > [data-arrow-line], [data-card="${id}"] [data-field=${kind}]`,
-        whyNot: `This pointer stays ${was}${why}.`,
+        whyNot: `This pointer stays ${current}${why}.`,
       }
     }),
   )

@@ -18,8 +18,7 @@ import { getRingNodeStatus } from './model/ringSnapshot.ts'
 import { listChordToggles } from './model/ringToggles.ts'
 import { ChordCodePane } from './panes/ChordCodePane.tsx'
 import { ChordInspector } from './panes/ChordInspector.tsx'
-import { ChordBitsControl, ChordParameterControls } from './settings/ChordParameterControls.tsx'
-import { RingNodesAndBitsForm } from './settings/RingNodesAndBitsForm.tsx'
+import { ChordParameterControls } from './settings/ChordParameterControls.tsx'
 import { suggestRerunWithSuccessorLists } from './successorListRemedy.ts'
 import type { ChordFrame } from './typedRun.ts'
 
@@ -30,8 +29,6 @@ export const chordViews = defineLabViews<ChordState, ChordConfig, ChordAction>({
   Stage: ChordStage,
   listToggles: ({ config }) => listChordToggles(config),
   Parameters: ChordParameterControls,
-  QuickSettings: RingNodesAndBitsForm,
-  compareView: { Sliders: ChordBitsControl },
   lessons: chordLessons,
   remedy: suggestRerunWithSuccessorLists,
   loadQuestions: () => import('./questions.ts'),

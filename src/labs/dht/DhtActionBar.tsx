@@ -9,6 +9,7 @@ import {
   integerField,
 } from '../../ui/controls/actionFields.ts'
 import type { CommandEntry } from '../../ui/menus/actionEntries.ts'
+import { useNotation } from '../../ui/narration/useNotation.ts'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
 import {
@@ -66,31 +67,36 @@ export function DhtActionBar({
   const start = latest !== undefined && live.includes(latest.from) ? latest.from : first
   const identifier = createIdentifierFormField(bits)
   const names = useHashedNames()
+  const { formatNode, formatKey } = useNotation()
   // The nodes for the drop-down list. A text field replaces a list that is longer than `MAX_NODE_OPTIONS`, so build at
   // most one entry more than that limit.
   const options = useMemo(
     () =>
       live
         .slice(0, MAX_NODE_OPTIONS + 1)
-        .map((id) => ({ value: String(id), text: `${id} ${findNodeNameById(names, id) ?? ''}`.trim() })),
-    [live, names],
+        .map((id) => ({ value: String(id), text: `${formatNode(id)} ${findNodeNameById(names, id) ?? ''}`.trim() })),
+    [live, names, formatNode],
   )
   const nodeField = options.length > MAX_NODE_OPTIONS ? identifier : ({ kind: 'choice', options } as const)
-  const idField = (name: string, label: string, id: DhtId) => ({ name, label, ...identifier, initial: String(id) })
   const liveNodeField = (name: string, label: string, id?: DhtId) => ({
     name,
     label,
     ...nodeField,
     initial: String(id),
   })
-  const keyField = (key: DhtId) => idField('key', 'Key', key)
+  const keyField = (key: DhtId) => ({
+    name: 'key',
+    label: 'Key',
+    ...createIdentifierFormField(bits, 'key'),
+    initial: formatKey(key),
+  })
   const startField = (id?: DhtId) => liveNodeField('from', 'Start at node', id)
   const sendRequest =
     (verb: string) =>
     ({ key, value, from, routing }: ActionFormValues) => {
       const action = {
         do: verb,
-        key: parseIdentifierOrName(key),
+        key: parseIdentifierOrName(key, 'key'),
         ...(value !== undefined && { value }),
         from: parseIdentifierOrName(from),
         ...(routing !== undefined && routing !== routingChoice?.defaultValue && { routing }),
@@ -122,7 +128,7 @@ export function DhtActionBar({
         {
           label: 'Add a node',
           fields: [
-            idField('node', 'New node', freeId),
+            { name: 'node', label: 'New node', ...identifier, initial: formatNode(freeId) },
             liveNodeField('via', 'Join through node', first),
             ...(hasStabilizationChoice
               ? [choiceField('stabilization', 'Stabilization', STABILIZATION_OPTIONS, lastStabilization)]
@@ -149,7 +155,7 @@ export function DhtActionBar({
               label: 'Value',
               kind: 'text',
               initial: `V${keys.stored}`,
-              follows: ({ key }) => `V${key}`,
+              follows: ({ key }) => `V${parseIdentifierOrName(key, 'key')}`,
             },
             startField(first),
           ],

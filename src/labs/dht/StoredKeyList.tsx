@@ -1,6 +1,7 @@
 import { maxOverItems } from '../../engine/text/collections.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../scene/frameFocus.ts'
+import { useNotation } from '../../ui/narration/useNotation.ts'
 import pane from '../../ui/panes/NodeInspector.module.css'
 import { getOldAndNewStoredKeys } from './storedKeyChange.ts'
 
@@ -26,20 +27,21 @@ export function StoredKeyList<K extends object>({
   focus: DisplayedStepDetails
   formatTooltip(keys: K): string
 }) {
+  const { formatKey, write } = useNotation()
   const { before, after, all } = getOldAndNewStoredKeys(focus, id, keys)
   if (all.length === 0) return <span className={pane.none}>none</span>
   const shown =
     all.length <= MIN_SHOWN_KEYS
       ? all
-      : all.slice(0, Math.floor(MAX_TOTAL_DIGITS / maxOverItems(all, (key) => key.length, 2)))
+      : all.slice(0, Math.floor(MAX_TOTAL_DIGITS / maxOverItems(all, (key) => formatKey(key).length, 2)))
   return (
-    <span className={pane.keys} title={formatTooltip(after)}>
+    <span className={pane.keys} title={write(formatTooltip(after))}>
       {shown.map((key) => {
         const isRemoved = !(key in after)
         const isAdded = !(key in before)
         return (
           <span key={key} className={`${pane.key} ${isRemoved || isAdded ? pane.changed : ''}`}>
-            {isRemoved ? <s>{key}</s> : key}
+            {isRemoved ? <s>{formatKey(key)}</s> : formatKey(key)}
             {isAdded && <span className="visually-hidden"> new</span>}
           </span>
         )

@@ -8,6 +8,7 @@ import {
 import { detectNameResemblingId, type IdentifierNotation } from '../../protocols/dht/identifierLookalikes.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { hashNameToId, isHexOrBinaryNumber, isNumeral } from '../../protocols/dht/nameHashing.ts'
+import { type DhtNotation, parseIdInNotation } from '../../protocols/dht/notation.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { getRunOfMainSession, useSession } from '../../store/session/session.ts'
@@ -22,12 +23,20 @@ export function useHashedNames(): readonly NamedIdentifier[] {
 export const findNodeNameById = (names: readonly NamedIdentifier[], id: DhtId): string | undefined =>
   names.find(({ kind, identifier }) => kind === 'node' && identifier === id)?.name
 
+type IdentifierKind = NamedIdentifier['kind']
+
+function parseIdInNotationOfRun(text: string, kind: IdentifierKind): DhtId | undefined {
+  const config = getRunOfMainSession()?.scenario.config as { readonly notation?: DhtNotation } | undefined
+  return parseIdInNotation(text.trim(), kind, config?.notation)
+}
+
 /** Creates a form field that accepts an identifier or a name. */
-export const createIdentifierFormField = (bits: number) =>
+export const createIdentifierFormField = (bits: number, kind: IdentifierKind = 'node') =>
   ({
     kind: 'text',
     hint: `0 to ${2 ** bits - 1}, or a name`,
-    ask: (text: string) => confirmUnlessKnown(text.trim(), bits),
+    ask: (text: string) =>
+      parseIdInNotationOfRun(text, kind) === undefined ? confirmUnlessKnown(text.trim(), bits) : undefined,
   }) as const
 
 /**
@@ -43,8 +52,8 @@ function confirmUnlessKnown(text: string, bits: number): QuestionAboutAmbiguousI
 }
 
 /** Parses the text of an identifier field as a number, or else returns it as a name. */
-export const parseIdentifierOrName = (text = ''): DhtId | string =>
-  isNumeral(text.trim()) ? Number(text) : text.trim()
+export const parseIdentifierOrName = (text = '', kind: IdentifierKind = 'node'): DhtId | string =>
+  isNumeral(text.trim()) ? Number(text) : (parseIdInNotationOfRun(text, kind) ?? text.trim())
 
 /**
  * Returns a line such as "“0x2c” is identifier 44." for hexadecimal or binary input. Error messages use decimal

@@ -16,7 +16,7 @@ export function ExperimentsPage(props: LabPageProps) {
       <p className={styles.empty}>
         {loaded === 'failed'
           ? 'The experiments could not be loaded. Check your connection, then reload the page.'
-          : 'This lab has no experiments.'}
+          : 'This topic has no experiments.'}
       </p>
     )
   }

@@ -10,13 +10,6 @@ export const mapReduceContents: LabContentsDefinition = {
       loadThumbnail: async () => (await import('./pages/sequential-access/thumbnail.ts')).drawSequentialAccessThumbnail,
     },
     {
-      id: 'exercise',
-      title: 'Enter your own exercise',
-      hint: 'Map output, partitions and counts for your splits',
-      load: async () => (await import('./pages/word-count-exercise/WordCountExercisePage.tsx')).WordCountExercisePage,
-      loadThumbnail: async () => (await import('./pages/barThumbnails.tsx')).drawWordCountExerciseThumbnail,
-    },
-    {
       id: 'live',
       title: 'Live system',
       hint: 'Add workers, crashes and backup tasks, and watch the job time',
@@ -59,13 +52,6 @@ export const mapReduceContents: LabContentsDefinition = {
       loadThumbnail: async () => (await import('../hdfs/standby/StandbyPage.tsx')).drawStandbyThumbnail,
     },
     {
-      id: 'hdfs-exercise',
-      title: 'Enter your own exercise',
-      hint: 'Blocks, placement and storage for a file of up to 1 TB',
-      load: async () => (await import('../hdfs/exercise/HdfsExercisePage.tsx')).HdfsExercisePage,
-      loadThumbnail: async () => (await import('../hdfs/exercise/drawThumbnail.tsx')).drawHdfsExerciseThumbnail,
-    },
-    {
       id: 'result',
       title: 'Word counts and job output',
       hint: 'Every word, its count and where it occurs',
@@ -74,6 +60,10 @@ export const mapReduceContents: LabContentsDefinition = {
         (await import('./pages/word-counts/droppedFile.ts')).urlSegmentForDroppedFile(file, isHere),
     },
   ],
+  workedTables: {
+    'hdfs-exercise': async () => (await import('../hdfs/worked/FileTables.tsx')).WorkedFileTables,
+    exercise: async () => (await import('./worked/WordCountPhaseTables.tsx')).WordCountPhaseTables,
+  },
   experimentsHint: 'Stragglers, worker crashes, scaling out',
   blankScenario: 'mapreduce-new',
   readsText: true,

@@ -1,5 +1,6 @@
 import { decodeUtf8, encodeUtf8 } from '../../engine/input/utf8.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../engine/scenario/scenario.ts'
+import { DEFAULT_JOB_CLUSTER, DEFAULT_JOB_INPUT_BYTES, scaleJobCosts } from '../../problems/mapreduce/defaultCluster.ts'
 import type { MapReduceScenario } from '../../protocols/mapreduce/config.ts'
 import { MAPREDUCE_LIMITS, type MapReduceConfig } from '../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../protocols/mapreduce/recorded/schema.ts'
@@ -35,17 +36,8 @@ const DEFAULT_CONFIG = {
   reducers: 3,
   combiner: true,
   partitioner: 'firstLetter',
-  replication: 2,
-  workers: 6,
-  heartbeat_s: 1,
-  timeout_s: 3,
-  slowstart: 1,
-  speculative: false,
-  costs: { read_mb_s: 1, map_mb_s: 1e-5, reduce_mb_s: 1e-5, net_mb_s: 1e-3, task_start_s: 1 },
+  ...DEFAULT_JOB_CLUSTER,
 } as const
-
-/** The input size that the speeds in `DEFAULT_CONFIG` are tuned for. */
-const DEFAULT_INPUT_BYTES = 81
 
 /**
  * Creates a scenario that runs a job on a text.
@@ -84,13 +76,13 @@ export function createScenarioFromInput(
   const splits = base === undefined ? DEFAULT_MAPPERS : countSplitsOfFiles(files, configuredSplitBytes(base))
   const mappers = contents.length > 1 ? contents.length : Math.min(splits, DEFAULT_MAPPERS * 2)
   const part = findSplitSizeForMapCount(contents, mappers, 'fewer')
-  const before = totalBytesOfFiles(files) || DEFAULT_INPUT_BYTES
+  const before = totalBytesOfFiles(files) || DEFAULT_JOB_INPUT_BYTES
   const config = {
     ...(base ?? DEFAULT_CONFIG),
     input,
     split_bytes: part,
     block_bytes: part,
-    costs: scaleCosts((base ?? DEFAULT_CONFIG).costs, Math.max(1, bytes / before)),
+    costs: scaleJobCosts((base ?? DEFAULT_CONFIG).costs, Math.max(1, bytes / before)),
   } as MapReduceConfig
   return {
     schema: SCENARIO_SCHEMA_VERSION,
@@ -132,15 +124,4 @@ export function truncateTextForJobFigure(text: string): string {
   const lineEnd = Math.max(data.lastIndexOf('\n', MAX_SHOWN_BYTES), data.lastIndexOf('\r', MAX_SHOWN_BYTES))
   const end = [lineEnd, data.lastIndexOf(' ', MAX_SHOWN_BYTES)].find((at) => at > 0)
   return decodeUtf8(data.slice(0, end ?? MAX_SHOWN_BYTES))
-}
-
-/**
- * Multiplies the speeds of the disks, the network and the workers by `factor`, so that a larger text takes as long as
- * the previous text.
- */
-function scaleCosts(costs: MapReduceConfig['costs'], factor: number): MapReduceConfig['costs'] {
-  const scaled = { ...costs }
-  for (const rate of ['read_mb_s', 'map_mb_s', 'reduce_mb_s', 'net_mb_s'] as const)
-    scaled[rate] = Math.min(1e6, costs[rate] * factor)
-  return scaled
 }

@@ -3,13 +3,6 @@ import type { LabContentsDefinition } from '../lab.ts'
 export const mesosContents: LabContentsDefinition = {
   pages: [
     {
-      id: 'exercise',
-      title: 'Enter your own exercise',
-      hint: 'DRF round by round, for your own capacity, demands and weights',
-      load: async () => (await import('./pages/exercise/DrfExercisePage.tsx')).DrfExercisePage,
-      loadThumbnail: async () => (await import('./pages/exercise/drawThumbnail.tsx')).drawDrfExerciseThumbnail,
-    },
-    {
       id: 'live',
       title: 'Live system',
       hint: 'Change the load and the task length, and watch jobs wait',
@@ -45,6 +38,9 @@ export const mesosContents: LabContentsDefinition = {
       loadThumbnail: async () => (await import('./pages/sharing/drawThumbnail.tsx')).drawClusterSharingThumbnail,
     },
   ],
+  workedTables: {
+    exercise: async () => (await import('./worked/DrfTables.tsx')).WorkedDrfTables,
+  },
   experimentsHint: 'Utilization, data locality and task granularity',
   blankScenario: 'mesos-new',
 }

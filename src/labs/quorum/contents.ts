@@ -3,13 +3,6 @@ import type { LabContentsDefinition } from '../lab.ts'
 export const quorumContents: LabContentsDefinition = {
   pages: [
     {
-      id: 'exercise',
-      title: 'Enter your own exercise',
-      hint: 'Legal R and W, weighted votes, availability and requests',
-      load: async () => (await import('./pages/exercise/QuorumExercisePage.tsx')).QuorumExercisePage,
-      loadThumbnail: async () => (await import('./pages/exercise/drawThumbnail.tsx')).drawQuorumExerciseThumbnail,
-    },
-    {
       id: 'live',
       title: 'Live system',
       hint: 'Move W and R, and watch stale reads, latency and failures',
@@ -37,6 +30,9 @@ export const quorumContents: LabContentsDefinition = {
       runs: ['/quorum/quorum-leader-lost', '/quorum/quorum-leader-kept'],
     },
   ],
+  workedTables: {
+    exercise: async () => (await import('./worked/QuorumTables.tsx')).WorkedQuorumTables,
+  },
   experimentsHint: 'Measure staleness and latency',
   blankScenario: 'quorum-new',
 }

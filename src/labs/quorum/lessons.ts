@@ -1,9 +1,9 @@
 import texts from 'virtual:lessons/quorum'
 import type { QuorumAction, QuorumConfig, QuorumScenario } from '../../protocols/quorum/config.ts'
+import { withQuorumConfig } from '../../protocols/quorum/scenarioEdits.ts'
 import { attachButtonHandlersToLessons } from '../builtInLessons.ts'
 import type { LabLessons } from '../lesson.ts'
 import { editScenarioAndShowLastStep } from '../showOutcome.ts'
-import { withQuorumConfig } from './actions/scenarioEdits.ts'
 import { playQuorumSliderRun, rerunWorstCaseWithQuorumSizes } from './sliders/sliderRun.ts'
 import type { QuorumRun } from './typedRun.ts'
 

@@ -1,4 +1,3 @@
-import { LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import {
   formatQuorumMessage,
@@ -48,18 +47,6 @@ export function formatWriteVersion({ clock, timestamp_us, writer }: WriteVersion
 /** Formats a version for the figure: "[alice 1]" or "timestamp 20 ms". */
 export const formatShortWriteVersion = ({ clock, timestamp_us }: WriteVersion): string =>
   clock ? formatVectorClock(clock) : `timestamp ${Math.round(timestamp_us / 1000)} ms`.replace('-', '−')
-
-/** A long list shows this many names, and only counts the rest. */
-const MAX_LISTED_NAMES = 3
-
-/** Formats names as a list, such as "N1 and N2" or "N1, N2, N3 and 2 more". */
-export function formatReplicaNames(all: readonly string[]): string {
-  const names =
-    all.length > MAX_LISTED_NAMES + 1
-      ? [...all.slice(0, MAX_LISTED_NAMES), `${all.length - MAX_LISTED_NAMES} more`]
-      : all
-  return LIST_WITHOUT_SERIAL_COMMA.format(names)
-}
 
 /** Formats a write that a node stores for an unreachable replica, such as "v2 for N3". */
 export const formatHandoffHint = ({ home, copy }: HandoffHint): string => `${formatReplicaValue(copy)} for ${home}`

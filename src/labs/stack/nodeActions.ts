@@ -52,7 +52,7 @@ export function buildStackNodeMenu(node: Address, model: CombinedSystemsViewMode
     ...items,
     {
       label: `Open ${STACK_LAYER_TITLES[layer]}`,
-      hint: 'Shows this layer in its own lab, at the same step',
+      hint: 'Shows this layer on its own page, at the same step',
       isPrimary: true,
       run: () => openLayerInLab(layer),
     },

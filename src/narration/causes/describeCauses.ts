@@ -1,3 +1,4 @@
+import type { Notation } from '../../engine/record/notation.ts'
 import { sentenceToText } from '../../engine/record/stepNote.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { formatReading, type OutcomeValue } from '../story/outcome.ts'
@@ -16,10 +17,9 @@ export interface DescribedCause {
   }[]
 }
 
-const formatOrNull = (value: OutcomeValue | undefined) => (value ? formatReading(value.reading) : null)
-
 /** If a change alters a value only together with others, `without` is from the run without all of them. */
-export function describeCauses({ experiments }: TestedRun): DescribedCause[] {
+export function describeCauses({ experiments }: TestedRun, write: Notation['write']): DescribedCause[] {
+  const formatOrNull = (value: OutcomeValue | undefined) => (value ? write(formatReading(value.reading)) : null)
   return distinctItems(experiments.flatMap(({ changes }) => changes)).map((change) => {
     const own = experiments
       .filter(({ changes }) => changes.includes(change))
@@ -29,8 +29,8 @@ export function describeCauses({ experiments }: TestedRun): DescribedCause[] {
       )
     const differences = Array.from(Map.groupBy(own, ({ id }) => id).values(), ([first]) => {
       const { label, value, without } = first as OutcomeDifference
-      return { measure: label, value: formatOrNull(value), without: formatOrNull(without) }
+      return { measure: write(label), value: formatOrNull(value), without: formatOrNull(without) }
     })
-    return { change: sentenceToText(change.name), matters: differences.length > 0, differences }
+    return { change: write(sentenceToText(change.name)), matters: differences.length > 0, differences }
   })
 }

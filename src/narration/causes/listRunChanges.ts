@@ -59,7 +59,7 @@ function listSettingChanges(protocol: AnyProtocol, run: FinishedRun): RunChange[
 
 function listChangedSettings(scenario: Scenario, original: Scenario): string[] {
   const [now, before] = [scenario.config, original.config] as [Record<string, unknown>, Record<string, unknown>]
-  const fields = distinctItems([...Object.keys(now), ...Object.keys(before)])
+  const fields = distinctItems([...Object.keys(now), ...Object.keys(before)]).filter((field) => field !== 'notation')
   const others = (['without', 'instead', 'network', 'seed'] as const).filter(
     (field) => !areEqualAsJson(scenario[field], original[field]),
   )

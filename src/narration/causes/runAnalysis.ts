@@ -1,5 +1,7 @@
 // The analysis of a finished run, as plain data that a worker can send to the page.
+import type { Notation } from '../../engine/record/notation.ts'
 import type { BlockedWorkExplanation } from '../../engine/run/protocol.ts'
+import { notationOf } from '../notationOf.ts'
 import { type Conclusion, concludeRun } from '../story/concludeRun.ts'
 import type { AnyProtocol, FinishedRun, SuggestedChange } from '../story/labStory.ts'
 import type { OutcomeValue } from '../story/outcome.ts'
@@ -35,16 +37,36 @@ export function reportOutcome(protocol: AnyProtocol, tested: TestedRun, askedMea
     tested,
     valuesInConclusion.map(({ id }) => id),
   )
-  return { conclusion: concluded && withoutStatements(concluded), valuesInConclusion, table }
+  const notation = notationOf(protocol, tested.run.scenario)
+  return {
+    conclusion: concluded && toShownConclusion(concluded, notation),
+    valuesInConclusion,
+    table: writeTable(table, notation),
+  }
 }
 
-function withoutStatements(whole: Conclusion): OutcomeReport['conclusion'] {
-  const { statements: _, ...conclusion } = whole
-  return conclusion
+function toShownConclusion(whole: Conclusion, { write, writeSentence }: Notation): OutcomeReport['conclusion'] {
+  const { statements: _, says, moment, ...conclusion } = whole
+  return { ...conclusion, says: writeSentence(says), moment: moment && { ...moment, subject: write(moment.subject) } }
 }
 
-export function findNextChanges({ story, progress }: AnyProtocol, run: FinishedRun): NextChanges {
+const writeTable = ({ columns, rows }: OutcomeTableContent, { write }: Notation): OutcomeTableContent => ({
+  columns: columns.map((column) => ({ ...column, title: write(column.title), fullTitle: write(column.fullTitle) })),
+  rows: rows.map((row) => ({
+    ...row,
+    label: write(row.label),
+    text: write(row.text),
+    cells: row.cells.map((cell) => cell && write(cell)),
+    ...(row.note && { note: { ...row.note, title: write(row.note.title), text: write(row.note.text) } }),
+  })),
+})
+
+export function findNextChanges(protocol: AnyProtocol, run: FinishedRun): NextChanges {
+  const { story, progress } = protocol
+  const { write } = notationOf(protocol, run.scenario)
+  const found = story?.suggest?.(run)
+  const suggested = found && { ...found, question: write(found.question), label: write(found.label) }
   const [stuck] = progress?.stuck?.(run.end, run.scenario) ?? []
   // The copy reads the remedy, which starts the search for it.
-  return { suggested: story?.suggest?.(run), stuck: stuck && { ...stuck } }
+  return { suggested, stuck: stuck && { ...stuck } }
 }

@@ -1,3 +1,4 @@
+import type { ChordConfig } from '../../protocols/chord/config.ts'
 import type { ChordFact } from '../../protocols/chord/facts.ts'
 import { chordProtocol } from '../../protocols/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
@@ -11,6 +12,7 @@ import { chordLookupSentences } from './lookupSentences.ts'
 import { chordMaintenanceSentences } from './maintenanceSentences.ts'
 import { chordTimelineMarks } from './marks.ts'
 import { chordMembershipSentences } from './membershipSentences.ts'
+import { chordNotationOf } from './notation.ts'
 import { CHORD_MILESTONES_BY_PROPERTY } from './repairMilestones.ts'
 import { chordStorageSentences } from './storageSentences.ts'
 import { chordStory } from './story/chordStory.ts'
@@ -34,6 +36,7 @@ export const narratedChordProtocol = withNarration(chordProtocol, {
     message.kind === 'query' && message.query.operation !== 0 && message.request === undefined
       ? say`Without successor lists, this protocol has no timeouts, so ${node(from)} will not retry`
       : undefined,
+  notation: (config) => chordNotationOf((config ?? {}) as ChordConfig),
   stuck: findChordProblemsAtEndOfRun,
   story: chordStory,
 })

@@ -51,7 +51,7 @@ function createPrerecordedJobKeySteps(scenario: Scenario): ScenarioKeyStep[] {
       label: 'Input splits',
       claim: isChain
         ? `Your program has run as *a chain of ${jobs.length} jobs*, one for each of its steps. The input of job 1 has ${count(job.maps.length, 'split')}, and each split gets its own map task.`
-        : `Your job has run, and the lab now shows it step by step. The input has *${count(job.maps.length, 'split')}*, and each split gets its own map task.`,
+        : `Your job has run, and this page now shows it step by step. The input has *${count(job.maps.length, 'split')}*, and each split gets its own map task.`,
       check: [{ path: 'status', equals: 'running' }],
     },
     atMilestone(

@@ -1,6 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
-import { formatCount } from '../../engine/text/plural.ts'
+import { formatCount, LIST_WITHOUT_SERIAL_COMMA } from '../../engine/text/plural.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { WriteArrivingAtReplica } from '../../protocols/quorum/facts.ts'
 import { formatReplicaValue, type QuorumOperationState, type QuorumRequest } from '../../protocols/quorum/messages.ts'
@@ -89,4 +89,16 @@ export function quorumOutcomeInSentence(op: QuorumOperationState, result?: Repli
       ? changedValueInSentence(`returns ${op.do === 'put' ? 'ok' : formatReplicaValue(result)}`)
       : wrongValueInSentence(op.status === 'failed' ? 'fails' : 'is unavailable')
   return say`${quorumCallInSentence(op)} ${outcome}`
+}
+
+/** A long list shows this many names, and only counts the rest. */
+const MAX_LISTED_NAMES = 3
+
+/** Formats names as a list, such as "N1 and N2" or "N1, N2, N3 and 2 more". */
+export function formatReplicaNames(all: readonly string[]): string {
+  const names =
+    all.length > MAX_LISTED_NAMES + 1
+      ? [...all.slice(0, MAX_LISTED_NAMES), `${all.length - MAX_LISTED_NAMES} more`]
+      : all
+  return LIST_WITHOUT_SERIAL_COMMA.format(names)
 }

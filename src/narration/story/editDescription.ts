@@ -171,10 +171,14 @@ export function findFirstOutdatedStep(scenario: Scenario, builtIn: Scenario | un
 
 /**
  * Serializes the parameters for comparison. Scenarios are plain data parsed by one schema, so equal data gives equal
- * JSON.
+ * JSON. The notation changes only how a run is written.
  */
 export const serializeRunParameters = ({ seed, network, config, until_ms, without = [], instead = {} }: Scenario) =>
-  JSON.stringify([seed, network, config, until_ms, without, instead])
+  JSON.stringify([seed, network, { ...(config as object), notation: undefined }, until_ms, without, instead])
+
+/** Returns the field `config.notation`, for comparison. */
+export const serializeNotation = ({ config }: Scenario): string =>
+  JSON.stringify((config as { readonly notation?: unknown }).notation ?? {})
 
 /**
  * Serializes an action for comparison. Omits the numbers and names of steps and messages, which differ between runs.

@@ -6,6 +6,7 @@ import { catchUserCodeError, UserCodeError } from '../../engine/scenario/userCod
 import { type DescribedCause, describeCauses } from '../causes/describeCauses.ts'
 import type { TestedRun } from '../causes/experiment.ts'
 import { withExperiments } from '../causes/runExperiments.ts'
+import { notationOf } from '../notationOf.ts'
 import { narrateStep } from '../stepSentence.ts'
 import { concludeRun } from './concludeRun.ts'
 import { findFirstOutdatedStep } from './editDescription.ts'
@@ -54,6 +55,7 @@ export function explainFinishedRun(protocol: AnyProtocol, tested: TestedRun): Ex
   const { run } = tested
   const { scenario, recording, builtIn } = run
   const conclusion = concludeRun(protocol, tested)
+  const { write, writeWithNames, writeSentence } = notationOf(protocol, scenario)
   const written = withEssentialKeySteps(protocol, recording, locateKeySteps(recording, scenario.beats ?? [], true))
   const changedAtStep = scenario.beats?.length ? findFirstOutdatedStep(scenario, builtIn) : 0
   const keySteps = tellStoryOfRun(protocol, run, written, changedAtStep, conclusion).map((keyStep) => {
@@ -65,7 +67,15 @@ export function explainFinishedRun(protocol: AnyProtocol, tested: TestedRun): Ex
         (event ? narrateStep(event, protocol) : [scenario.title]),
     )
     // A claim whose checks fail is not shown, so it must not become the label either.
-    return { step, label: definition.label ?? shortenKeyStepHeadline(headline), headline }
+    return {
+      step,
+      label: write(definition.label ?? shortenKeyStepHeadline(headline)),
+      headline: writeWithNames(headline),
+    }
   })
-  return { keySteps, conclusion: sentenceToText(conclusion?.says ?? []), causes: describeCauses(tested) }
+  return {
+    keySteps,
+    conclusion: sentenceToText(writeSentence(conclusion?.says ?? [])),
+    causes: describeCauses(tested, write),
+  }
 }

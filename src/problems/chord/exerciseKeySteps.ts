@@ -2,23 +2,25 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { ascendingBy } from '../../engine/text/collections.ts'
+import type { ChordState } from '../../protocols/chord/messages.ts'
+import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { formatHopCount } from '../../protocols/dht/lookupResults.ts'
+import { formatFingerNumbers, formatKeysBriefly } from './ringText.ts'
 import {
   type ChordExerciseSolution,
   type ChordJoinOrFailureAnswer,
   type ChordLookupAnswer,
   type ChordSolutionNodeRow,
   listChangedFingerIndexes,
-} from '../../page-models/chord/ring-exercise/solveExercise.ts'
-import type { ChordState } from '../../protocols/chord/messages.ts'
-import type { DhtId } from '../../protocols/dht/identifiers.ts'
-import { formatHopCount } from '../../protocols/dht/lookupResults.ts'
-import { formatFingerNumbers, formatKeysBriefly } from './ringText.ts'
+} from './solveExercise.ts'
 
 /**
  * A key step that names its step by number. A scenario file needs an event name (`at`) instead, which is added later.
  */
-type NumberedKeyStep = Omit<ScenarioKeyStep, 'at'> & { readonly step: number }
-type ChordRecording = Recording<ChordState>
+export type NumberedKeyStep = Omit<ScenarioKeyStep, 'at'> & { readonly step: number }
+export type ChordRecording = Recording<ChordState>
+
+const NEW_PREDECESSOR = 'New predecessor'
 
 /** Returns the key steps that lead to the solution, located in a complete recording of the exercise's run. */
 export function createChordExerciseKeySteps(
@@ -33,6 +35,14 @@ export function createChordExerciseKeySteps(
           ...(answer.kind === 'join' ? joinKeySteps(solution, answer, recording) : failureKeySteps(answer, recording)),
           ...fingerKeySteps(solution, answer, recording),
         ]
+  // In a failure, every node has its replicas beside it. They would crowd the steps about pointers and fingers.
+  const withoutKeys = (keyStep: NumberedKeyStep) =>
+    keyStep.label === NEW_PREDECESSOR ? keyStep : { ...keyStep, show: { keys: false } }
+  return nameKeySteps(answer.kind === 'fail' ? keySteps.map(withoutKeys) : keySteps, recording)
+}
+
+/** Puts the key steps in order and names their events. Of several at one step, the last remains. */
+export function nameKeySteps(keySteps: readonly NumberedKeyStep[], recording: ChordRecording): ScenarioKeyStep[] {
   const names = stableNamesOfSteps(recording)
   return keySteps
     .filter(({ step }, i) => keySteps.findLastIndex((other) => other.step === step) === i)
@@ -41,7 +51,7 @@ export function createChordExerciseKeySteps(
 }
 
 /** Returns the first step after which a node's field equals `value`, and a key step check that tests this value. */
-function whenFieldEquals(
+export function whenFieldEquals(
   recording: ChordRecording,
   id: DhtId,
   field: 'successor' | 'predecessor' | 'fingers',
@@ -72,14 +82,21 @@ function lookupKeySteps(
   recording: ChordRecording,
 ): NumberedKeyStep[] {
   const position = fingerRule === 'atMostKey' ? 'at or before' : 'before'
+  const usesFingers = fingerRule !== 'successor'
+  const followed = usesFingers ? `last finger ${position} the key` : 'successor pointer'
   return [
-    startKeyStep(`Node [${origin}] will look up key ${key}. Each node follows its *last finger ${position} the key*.`),
+    {
+      ...startKeyStep(`Node [${origin}] will look up key ${key}. Each node follows its *${followed}*.`),
+      ...(!usesFingers && { check: [{ path: 'properties.Ideal', equals: 'holds' }] }),
+    },
     ...hops.map(({ from, to, fingerIndex, isSuccessorOwner }, i) => ({
       step: recording.steps.findIndex(({ node }) => node === from) + 1,
       label: `Hop ${i + 1}`,
       claim: isSuccessorOwner
         ? `Key ${key} lies between node [${from}] and its successor, so *the successor owns the key*. The lookup goes to node [${to}].`
-        : `Node [${from}] sends the lookup to node [${to}], because *finger ${fingerIndex + exercise.firstFinger}* is its last finger ${position} key ${key}.`,
+        : usesFingers
+          ? `Node [${from}] sends the lookup to node [${to}], because *finger ${fingerIndex + exercise.firstFinger}* is its last finger ${position} key ${key}.`
+          : `Key ${key} lies beyond the successor of node [${from}], so the lookup *moves on by one node*, to node [${to}].`,
       check: [{ path: 'event.node', equals: from }],
     })),
     {
@@ -91,15 +108,19 @@ function lookupKeySteps(
   ]
 }
 
-function joinKeySteps(
-  { rows }: ChordExerciseSolution,
+/**
+ * Returns the key steps at which a join changes a successor or a predecessor.
+ *
+ * @param remark the sentence that ends the last of them.
+ */
+export function joinPointerKeySteps(
   { node, predecessor, successor, movedKeys }: ChordJoinOrFailureAnswer,
   recording: ChordRecording,
+  remark: string,
 ): NumberedKeyStep[] {
   const transfer =
     movedKeys.length === 0 ? 'No key has to move.' : `It sends ${formatKeys(movedKeys)} to the new owner, node ${node}.`
   return [
-    startKeyStep(`Node [${node}] will join the ring *between nodes ${predecessor} and ${successor}*.`),
     {
       ...whenFieldEquals(recording, node, 'successor', successor),
       label: 'Successor found',
@@ -107,14 +128,26 @@ function joinKeySteps(
     },
     {
       ...whenFieldEquals(recording, successor, 'predecessor', node),
-      label: 'New predecessor',
+      label: NEW_PREDECESSOR,
       claim: `Node [${successor}] makes node [${node}] *its predecessor*. ${transfer}`,
     },
     {
       ...whenFieldEquals(recording, predecessor, 'successor', node),
       label: 'New successor',
-      claim: `Node [${predecessor}] runs stabilize() and makes node [${node}] *its successor*. No finger points to node ${node} yet.`,
+      claim: `Node [${predecessor}] runs stabilize() and makes node [${node}] *its successor*. ${remark}`,
     },
+  ]
+}
+
+function joinKeySteps(
+  { rows }: ChordExerciseSolution,
+  answer: ChordJoinOrFailureAnswer,
+  recording: ChordRecording,
+): NumberedKeyStep[] {
+  const { node, predecessor, successor } = answer
+  return [
+    startKeyStep(`Node [${node}] will join the ring *between nodes ${predecessor} and ${successor}*.`),
+    ...joinPointerKeySteps(answer, recording, `No finger points to node ${node} yet.`),
     ...rows
       .filter(({ id }) => id === node)
       .map((row) => ({
@@ -150,7 +183,7 @@ function failureKeySteps(
     },
     {
       ...whenFieldEquals(recording, successor, 'predecessor', predecessor),
-      label: 'New predecessor',
+      label: NEW_PREDECESSOR,
       claim: `Node [${successor}] makes node [${predecessor}] *its predecessor*. ${takeover}`,
     },
   ]

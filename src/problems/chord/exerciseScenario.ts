@@ -1,18 +1,19 @@
 import { Recorder } from '../../engine/record/recorder.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
-import { chordConfigOfExercise } from '../../page-models/chord/ring-exercise/chordExercise.ts'
-import type { ChordExerciseSolution } from '../../page-models/chord/ring-exercise/solveExercise.ts'
 import type { ChordActionInput } from '../../protocols/chord/config.ts'
+import { writeInNotation } from '../../protocols/dht/notation.ts'
 import { createProblemScenarioHeader, readProblemScenario } from '../observedRun.ts'
+import { chordConfigOfExercise } from './chordExercise.ts'
 import { createChordExerciseKeySteps } from './exerciseKeySteps.ts'
 import { createJoinAndStabilizeActions } from './ringScenario.ts'
 import { formatChordQuestion } from './ringText.ts'
+import type { ChordExerciseSolution } from './solveExercise.ts'
 
 /** Runs a lookup, join or failure. Returns its scenario, whose key steps lead to the solution, and its recording. */
 export function runChordExercise(solution: ChordExerciseSolution) {
   const { exercise } = solution
   const document = {
-    ...createProblemScenarioHeader('chord', formatChordQuestion(exercise)),
+    ...createProblemScenarioHeader('chord', writeInNotation(formatChordQuestion(exercise), exercise.notation)),
     summary: `A ring with m = ${exercise.bits}. All pointers are correct at the start.`,
     config: chordConfigOfExercise(exercise),
     actions: listActions(solution),

@@ -2,6 +2,7 @@ import { distinctItems, inclusiveIntegerRange, withoutItem } from '../../engine/
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { formatNodeId } from '../../protocols/dht/notation.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemFigure } from '../figure.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
@@ -10,7 +11,6 @@ import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { CHORD_NODE } from '../quantity.ts'
 import { joinFingerTables } from './fingerTables.ts'
-import { withIdNames } from './idNames.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -18,15 +18,9 @@ import {
   lastNodeBefore,
   type PracticeRing,
 } from './ring.ts'
-import {
-  FINGER_NUMBERING_FIELD,
-  formatRingFields,
-  RING_PROBLEM_FIELDS,
-  readNodesOnRing,
-  readRingFields,
-} from './ringFields.ts'
 import { drawIdentifierRing, type RingProblemArrow } from './ringFigure.ts'
 import { createChordProblemStartKeyStep, createJoinAndStabilizeActions, createRingScenario } from './ringScenario.ts'
+import { formatRingFields, proposeOnRing, readRing, ringSystem } from './ringSystem.ts'
 import {
   describeFingerFormula,
   describeFingerTableDefinition,
@@ -36,6 +30,8 @@ import {
   formatIdsWithNoun,
 } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
+import { readNodesOnRing } from './typedIds.ts'
+import { withNotation } from './withNotation.ts'
 
 interface FingerTask extends PracticeRing {
   readonly node: DhtId
@@ -44,19 +40,21 @@ interface FingerTask extends PracticeRing {
 }
 
 const MAX_TABLES = 8
+const MAX_FINGERS_IN_HEADLINE = 10
 
 export const fingerTableProblem: ProblemDefinition<FingerTask> = {
-  fields: { ...RING_PROBLEM_FIELDS, node: { label: 'Table of node', width: 104 }, firstFinger: FINGER_NUMBERING_FIELD },
-  help: 'For the tables of several nodes, enter a list such as “2, 9”.',
+  fields: { ...ringSystem.fields, node: { label: 'Table of node', width: 104 } },
+  help: `${ringSystem.help} For the tables of several nodes, enter a list.`,
+  propose: proposeOnRing(({ nodes, notation }) => ({ node: formatNodeId(nodes.at(-2) ?? 0, notation) })),
   parse(fields) {
-    const ring = readRingFields(fields, 2)
+    const ring = readRing(fields, 2)
     const [node, ...others] = readNodesOnRing(fields, 'node', ring, MAX_TABLES)
     return { ...ring, node: node as DhtId, ...(others.length > 0 && { otherTables: others }) }
   },
   format: (task) => ({ ...formatRingFields(task), node: [task.node, ...(task.otherTables ?? [])] }),
   generate: chooseTask,
   solve: (task) =>
-    withIdNames(
+    withNotation(
       task,
       joinFingerTables(task, [task.node, ...(task.otherTables ?? [])], (node) => solve({ ...task, node })),
     ),
@@ -69,8 +67,8 @@ function solve(task: FingerTask): SolvedProblem {
   // The other nodes refresh their tables first, so that the run ends with this table and with all fingers correct.
   const scenario = createRingScenario(
     `The finger table of node ${node}`,
-    { ...task, nodes: others },
-    [],
+    { ...task, nodes: others, rule: undefined },
+    task.keys ?? [],
     [
       ...createJoinAndStabilizeActions(node, lastNodeBefore(task, node)),
       ...[...others, node].map((id) => ({ do: 'fixFingers', node: id })),
@@ -91,6 +89,7 @@ function solve(task: FingerTask): SolvedProblem {
       at: run.firstStepWhere((table) => table.length > i),
     }),
   )
+  const targets = distinctItems(fingers)
   const rules = describeFingerTableDefinition(task)
   return {
     headline: `Fill in the finger table of [${node}]. IDs have m = ${bits} bits.`,
@@ -103,6 +102,10 @@ function solve(task: FingerTask): SolvedProblem {
     scenario: { ...scenario, beats: keyStepsOf(task, parts) },
     partsTitle: `Finger table of node ${node}`,
     parts,
+    worked: {
+      headline: `The fingers of node [${node}] point to *${targets.length > MAX_FINGERS_IN_HEADLINE ? `${targets.length} different nodes` : formatIdsWithNoun('node', targets)}*.`,
+      results: { fingers },
+    },
     draw: (submitted) => drawFingers(task, fingers, submitted),
   }
 }
@@ -152,6 +155,11 @@ function diagnoseFinger(task: FingerTask, i: number, value: ProblemPartValue): s
   return mistakes.length === 0 ? undefined : mistakes.join(' ')
 }
 
+const describeFurtherFingers = (node: string, numbers: readonly number[] = []): string =>
+  numbers.length === 0
+    ? ''
+    : ` ${node} serves as ${numbers.length > 1 ? 'fingers' : 'finger'} ${formatFingerNumbers(numbers, 0)}.`
+
 /** Returns one key step for each step that sets fingers. One step sets all the fingers that point to the same node. */
 function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<string, unknown>[] {
   const { firstFinger = 0 } = task
@@ -159,10 +167,12 @@ function keyStepsOf(task: FingerTask, parts: readonly ProblemPart[]): Record<str
     const indexes = parts.flatMap((part, i) => (part.at === at ? [i + firstFinger] : []))
     const first = indexes[0] as number
     const { expected, working } = parts[first - firstFinger] as ProblemPart
+    // A node needs no message to find that it owns a start, so the same step also sets the fingers that point to itself.
+    const [same, own] = [true, false].map((isSame) =>
+      indexes.slice(1).filter((i) => (parts[i - firstFinger]?.expected === expected) === isSame),
+    )
     const others =
-      indexes.length > 1
-        ? ` The same node serves as ${indexes.length > 2 ? 'fingers' : 'finger'} ${formatFingerNumbers(indexes.slice(1), 0)}.`
-        : ''
+      describeFurtherFingers('The same node', same) + describeFurtherFingers(`Node ${task.node} itself`, own)
     return {
       at,
       check: [{ path: `nodes.${task.node}.fingers.${first - firstFinger}`, equals: expected }],

@@ -26,6 +26,10 @@ export function joinFingerTables(
     answer: tables.map(({ answer }) => answer),
     partsTitle: `Finger tables of ${formatIdsWithNoun('node', nodes)}`,
     parts,
+    worked: {
+      headline: `Each of the ${nodes.length} finger tables has *${bits} entries*.`,
+      results: { tables: tables.map(({ answer }) => answer) },
+    },
     draw(submitted) {
       if (submitted === undefined) return drawIdentifierRing({ ring, description: describePracticeRing(ring) })
       // The arrows of several tables would be unreadable, so only the first table with a mistake is drawn.

@@ -1,13 +1,12 @@
-import { idsOfItems } from '../../engine/text/collections.ts'
-import { solveChordExercise } from '../../page-models/chord/ring-exercise/solveExercise.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import { sortIdsAscending } from '../../protocols/dht/identifiers.ts'
-import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
+import type { FormDefinition, ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import { CHORD_NODE } from '../quantity.ts'
+import { workOutChordSolution } from './answerText.ts'
+import { createChordExercise } from './chordExercise.ts'
 import { runChordExercise } from './exerciseScenario.ts'
-import { selectNamedIds, withIdNames } from './idNames.ts'
 import {
   explainWrongChangedFingerTables,
   explainWrongJoinPredecessor,
@@ -15,53 +14,44 @@ import {
   explainWrongListOfMovedKeys,
 } from './joinMistakes.ts'
 import { type ChordJoinAnswer, type ChordJoinQuestion, chooseChordJoinQuestion } from './joinTask.ts'
-import {
-  FINGER_NUMBERING_FIELD,
-  formatRingFields,
-  RING_PROBLEM_FIELDS,
-  readNamedId,
-  readNamedIds,
-  readRingFields,
-} from './ringFields.ts'
-import { drawIdentifierRing } from './ringFigure.ts'
+import { proposeJoin } from './proposals.ts'
+import { formatRingFields, proposeOnRing, readRing, ringSystem } from './ringSystem.ts'
 import {
   describeFingerFormula,
   describeFingerTableDefinition,
-  describePracticeRing,
+  describeRingWithKeys,
   formatIdsWithNoun,
   KEY_OWNERSHIP_RULE_TEXT,
 } from './ringText.ts'
-import { drawChordSolution } from './solutionFigure.ts'
+import { drawChordSolution, drawGivenChordRing } from './solutionFigure.ts'
+import { solveChordExercise } from './solveExercise.ts'
+import { readNamedId, withTypedNotation } from './typedIds.ts'
+import { withNotation } from './withNotation.ts'
 
-export const nodeJoinProblem: ProblemDefinition<ChordJoinQuestion> = {
-  fields: {
-    ...RING_PROBLEM_FIELDS,
-    keys: { label: 'Keys' },
-    joins: { label: 'Node that joins', width: 112 },
-    firstFinger: FINGER_NUMBERING_FIELD,
-  },
+/** The form of both problems about a join. */
+export const joinForm: FormDefinition<ChordJoinQuestion> = {
+  fields: { ...ringSystem.fields, joins: { label: 'Node that joins', width: 112 } },
+  help: ringSystem.help,
+  propose: proposeOnRing(proposeJoin),
   parse(fields) {
-    const ring = readRingFields(fields)
-    const keys = readNamedIds(fields, 'keys', ring.bits, 0)
-    const newNode = readNamedId(fields, 'joins', ring.bits)
+    const ring = readRing(fields)
+    const newNode = readNamedId(fields, 'joins', ring, 'node')
     const joining = newNode.id
     if (ring.nodes.includes(joining)) fields.refuse('joins', `Node ${joining} is already in the ring.`)
-    return {
-      ...ring,
-      keys: sortIdsAscending(new Set(idsOfItems(keys))),
-      joining,
-      namedKeys: selectNamedIds(keys),
-      namedNodes: selectNamedIds([...(ring.namedNodes ?? []), newNode]),
-    }
+    return { ...withTypedNotation(ring, 'node', '', [newNode]), keys: sortIdsAscending(new Set(ring.keys)), joining }
   },
-  format: (task) => ({ ...formatRingFields(task), keys: task.keys, joins: task.joining }),
+}
+
+export const nodeJoinProblem: ProblemDefinition<ChordJoinQuestion> = {
+  ...joinForm,
+  format: (task) => ({ ...formatRingFields(task), joins: task.joining }),
   generate: chooseChordJoinQuestion,
-  solve: (task) => withIdNames(task, solve(task)),
+  solve: (task) => withNotation(task, solve(task)),
 }
 
 function solve(task: ChordJoinQuestion): SolvedProblem {
-  const { bits, nodes, keys, joining, firstFinger = 0 } = task
-  const solution = solveChordExercise({ bits, nodes, keys, firstFinger, question: { kind: 'join', node: joining } })
+  const { bits, nodes, keys, joining } = task
+  const solution = solveChordExercise(createChordExercise(task, { kind: 'join', node: joining }))
   const { scenario, recording } = runChordExercise(solution)
   const finalStateOf = (node: number) => recording.stateAt(node, recording.length) as ChordState
   const joined = finalStateOf(joining)
@@ -120,19 +110,8 @@ function solve(task: ChordJoinQuestion): SolvedProblem {
     scenario,
     partsTitle: `After node ${joining} has joined`,
     parts: [successorPart, predecessorPart, keysPart, tablesPart],
-    draw: (submitted) => (submitted === undefined ? drawBeforeJoin(task) : drawChordSolution(solution)),
+    worked: workOutChordSolution(solution),
+    draw: (submitted) =>
+      submitted === undefined ? drawGivenChordRing(solution.exercise) : drawChordSolution(solution),
   }
-}
-
-function describeRingWithKeys(task: ChordJoinQuestion): string {
-  return `${describePracticeRing(task)} It stores ${task.keys.length === 0 ? 'no keys' : `the ${formatIdsWithNoun('key', task.keys)}`}.`
-}
-
-function drawBeforeJoin(task: ChordJoinQuestion) {
-  return drawIdentifierRing({
-    ring: task,
-    description: describeRingWithKeys(task),
-    keys: task.keys.map((id) => ({ id, tone: 'key' })),
-    legend: [{ text: 'Boxes are keys', tone: 'key' }],
-  })
 }

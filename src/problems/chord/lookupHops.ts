@@ -1,5 +1,4 @@
 import { distinctItems } from '../../engine/text/collections.ts'
-import type { ChordFingerEligibilityRule } from '../../protocols/chord/settings.ts'
 import { type DhtId, inOpenInterval } from '../../protocols/dht/identifiers.ts'
 import { fingersOnPracticeRing, firstNodeAtOrAfter, type PracticeRing } from './ring.ts'
 import { formatIdsWithNoun } from './ringText.ts'
@@ -8,8 +7,6 @@ import { explainIfNodeNotOnRing } from './successorMistakes.ts'
 export interface LookupPathQuestion extends PracticeRing {
   readonly from: DhtId
   readonly key: DhtId
-  /** Defaults to `beforeKey`. */
-  readonly rule?: ChordFingerEligibilityRule
 }
 
 const distinctFingers = (ring: PracticeRing, node: DhtId): DhtId[] => distinctItems(fingersOnPracticeRing(ring, node))
@@ -19,7 +16,9 @@ export function explainLookupHop(task: LookupPathQuestion, node: DhtId, next: Dh
   const { key } = task
   return next === firstNodeAtOrAfter(task, key) && next === firstNodeAtOrAfter(task, node + 1)
     ? `Key ${key} lies in (${node}, ${next}], so node ${node} forwards the lookup to its successor, node ${next}.`
-    : `The fingers of node ${node} point to ${formatIdsWithNoun('node', distinctFingers(task, node))}. The farthest finger ${task.rule === 'atMostKey' ? 'at or ' : ''}before key ${key} is node ${next}.`
+    : task.rule === 'successor'
+      ? `Node ${node} uses no fingers, so it forwards the lookup to its successor, node ${next}.`
+      : `The fingers of node ${node} point to ${formatIdsWithNoun('node', distinctFingers(task, node))}. The farthest finger ${task.rule === 'atMostKey' ? 'at or ' : ''}before key ${key} is node ${next}.`
 }
 
 /** Explains the first difference between the student's path and the right path. */
@@ -45,7 +44,9 @@ export function explainWrongLookupPath(
       : `Your path stops at node ${node}, which does not own key ${key}.`
   return (
     explainIfNodeNotOnRing(task, chosen) ??
-    (isLastHop ? explainLookupHop(task, node, right) : diagnoseFingerHop(task, node, right, chosen))
+    (isLastHop || task.rule === 'successor'
+      ? explainLookupHop(task, node, right)
+      : diagnoseFingerHop(task, node, right, chosen))
   )
 }
 

@@ -1,4 +1,4 @@
-import { idsOfItems, inclusiveIntegerRange, withoutItems } from '../../engine/text/collections.ts'
+import { distinctItems, inclusiveIntegerRange, withoutItems } from '../../engine/text/collections.ts'
 import { narratedChordProtocol } from '../../narration/chord/protocol.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { toCheckedDhtLookup } from '../../protocols/dht/lookupResults.ts'
@@ -9,7 +9,6 @@ import type { ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { CHORD_NODE } from '../quantity.ts'
-import { formatNamedId, selectNamedIds, withIdNames } from './idNames.ts'
 import {
   createPracticeRing,
   firstNodeAtOrAfter,
@@ -17,29 +16,28 @@ import {
   lastNodeBefore,
   type PracticeRing,
 } from './ring.ts'
-import { formatRingFields, RING_PROBLEM_FIELDS, readNamedIds, readRingFields } from './ringFields.ts'
 import { drawIdentifierRing } from './ringFigure.ts'
 import { createChordProblemStartKeyStep, createRingScenario } from './ringScenario.ts'
+import { formatRingFields, readRing, ringSystem } from './ringSystem.ts'
 import { describePracticeRing, formatIdsWithNoun, formatKeysBriefly, KEY_OWNERSHIP_RULE_TEXT } from './ringText.ts'
 import { explainWrongSuccessor } from './successorMistakes.ts'
+import { withNotation } from './withNotation.ts'
 
 interface OwnerTask extends PracticeRing {
   readonly keys: readonly DhtId[]
-  /** The name of each key, if any key has one. */
-  readonly keyNames?: readonly (string | undefined)[]
 }
 
 export const keyOwnerProblem: ProblemDefinition<OwnerTask> = {
-  fields: { ...RING_PROBLEM_FIELDS, keys: { label: 'Keys' } },
-  help: 'Nodes and keys may have names, as in “alpha = 10, beta = 3”.',
+  fields: ringSystem.fields,
+  help: ringSystem.help,
+  propose: ringSystem.propose,
   parse(fields) {
-    const ring = readRingFields(fields)
-    const keys = readNamedIds(fields, 'keys', ring.bits, 1)
-    return { ...ring, keys: idsOfItems(keys), keyNames: selectNamedIds(keys) && keys.map(({ name }) => name) }
+    const ring = readRing(fields)
+    return ring.keys.length > 0 ? ring : fields.refuse('keys', 'Enter at least one key.')
   },
-  format: (task) => ({ ...formatRingFields(task), keys: task.keys }),
+  format: formatRingFields,
   generate: chooseTask,
-  solve: (task) => withIdNames(task, solve(task)),
+  solve: (task) => withNotation(task, solve(task)),
 }
 
 function solve(task: OwnerTask): SolvedProblem {
@@ -52,7 +50,7 @@ function solve(task: OwnerTask): SolvedProblem {
     world.operations.flatMap((operation) => toCheckedDhtLookup(operation).owner ?? []),
   )
   const owners = run.last
-  const keyTexts = keys.map((id, i) => formatNamedId({ id, name: task.keyNames?.[i] }))
+  const keyTexts = nameKeys(task)
   const parts = owners.map((owner, i): ProblemPart => {
     const key = keys[i] as DhtId
     return {
@@ -90,8 +88,27 @@ function solve(task: OwnerTask): SolvedProblem {
     scenario: { ...scenario, beats: keySteps.map((keyStep) => ({ ...keyStep, show: { fingers: false } })) },
     partsTitle: 'Owners of the keys',
     parts,
+    worked: { headline: describeOwners(keys, owners), results: { owners } },
     draw: (submitted) => drawOwners(task, owners, submitted),
   }
+}
+
+/** Returns each key without its noun: "10" or "alpha (ID 10)". Keys with the same ID take its names in turn. */
+function nameKeys({ keys, notation }: OwnerTask): string[] {
+  const namesById = Map.groupBy(Object.entries(notation?.keyNames ?? {}), ([, id]) => id)
+  return keys.map((id) => {
+    const [name] = namesById.get(id)?.shift() ?? []
+    return name === undefined ? `${id}` : `${name} (ID ${id})`
+  })
+}
+
+const MAX_OWNERS_IN_HEADLINE = 4
+
+function describeOwners(keys: readonly DhtId[], owners: readonly DhtId[]): string {
+  const byOwner = [...Map.groupBy(keys, (_, i) => owners[i])]
+  if (byOwner.length > MAX_OWNERS_IN_HEADLINE)
+    return `The ${keys.length} keys belong to *${byOwner.length} nodes*. Each belongs to the first node at or after it.`
+  return byOwner.map(([owner, own]) => `Node [${owner}] owns *${formatKeysBriefly(distinctItems(own), 4)}*.`).join(' ')
 }
 
 function reasonForOwner(key: DhtId, owner: DhtId): string {

@@ -1,16 +1,25 @@
 import { inclusiveIntegerRange } from '../../engine/text/collections.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
+import type { ChordFingerEligibilityRule } from '../../protocols/chord/settings.ts'
 import { type DhtId, findKeyOwner, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import type { DhtNotation } from '../../protocols/dht/notation.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
-import type { IdNames } from './idNames.ts'
 
-/** The ring of a practice problem. Its nodes are in ascending order. */
-export interface PracticeRing extends IdNames {
+/** A Chord system: the ring with its conventions and its notation. Its nodes are in ascending order. */
+export interface PracticeRing {
   readonly bits: number
   readonly nodes: readonly DhtId[]
   /** The number of the first finger. Defaults to 0. */
   readonly firstFinger?: number
+  /** The stored keys, in the order in which they were typed. Two named keys may share an ID. */
+  readonly keys?: readonly DhtId[]
+  /** Defaults to `beforeKey`. */
+  readonly rule?: ChordRoutingRule
+  readonly notation?: DhtNotation
 }
+
+/** The finger that a lookup follows, or `successor` for a lookup that uses no fingers. */
+export type ChordRoutingRule = ChordFingerEligibilityRule | 'successor'
 
 /** The smallest distance between two nodes, as a share of the ring. Closer nodes would overlap in the figure. */
 const MIN_NODE_DISTANCE = 3 / 64

@@ -1,5 +1,6 @@
 import { createArray, maxOverItems } from '../../engine/text/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
+import { formatKeyId, formatNodeId, writeInNotation } from '../../protocols/dht/notation.ts'
 import type { BezierCurve } from '../../scene/graphics/geometry.ts'
 import { interpolatePoints, rectCenteredAt } from '../../scene/graphics/geometry.ts'
 import type { RingCircle } from '../../scene/graphics/ringGeometry.ts'
@@ -67,9 +68,19 @@ const LEGEND_AREA = { x: 0, width: 170, height: 22 }
 export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
   const { ring, description, mainNode, keys = [], ranges = [], searches = [], labels = [], legend = [] } = content
   const size = 'size' in ring ? ring.size : 2 ** ring.bits
-  const nodes = ring.nodes.map((id) => ({ id, text: String(id), tone: 'ink' as const, ...content.styleOfNode?.(id) }))
-  const nodeRadius = maxOverItems(nodes, ({ text }) => estimateRingLabelWidth(text) * 0.55 + 4, 19)
-  const keyWidth = maxOverItems(keys, ({ id }) => estimateRingLabelWidth(id) + 10, 30)
+  const notation = 'notation' in ring ? ring.notation : undefined
+  const nodes = ring.nodes.map((id) => ({
+    id,
+    text: formatNodeId(id, notation),
+    tone: 'ink' as const,
+    ...content.styleOfNode?.(id),
+  }))
+  const nodeRadius = maxOverItems(
+    nodes,
+    ({ text }) => estimateRingLabelWidth(text) * 0.55 + (notation?.nodePrefix ? 7 : 4),
+    19,
+  )
+  const keyWidth = maxOverItems(keys, ({ id }) => estimateRingLabelWidth(formatKeyId(id, notation)) + 10, 30)
   const keyOffset = nodeRadius + 14 + keyWidth / 2
   const { radius, angleOf } = spreadIfCrowded(size, [
     [keys.map(({ id }) => id), (keyWidth * MIN_RADIUS) / (MIN_RADIUS + keyOffset) + 6],
@@ -85,9 +96,10 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
     ...arrow,
     curve: curveBetween(circle, at(arrow.from), at(arrow.to), arrow.tone === 'wrong', nodeRadius + 5),
   }))
-  const names = (('namedNodes' in ring && ring.namedNodes) || [])
-    .filter(({ id }) => ring.nodes.includes(id))
-    .map(({ id, name = '' }) => ({ id, text: name, isInside: true }))
+  const names = [
+    ...Object.entries(notation?.nodeNames ?? {}).filter(([, id]) => ring.nodes.includes(id)),
+    ...Object.entries(notation?.keyNames ?? {}).filter(([, id]) => keys.some((key) => key.id === id)),
+  ].map(([text, id]) => ({ id, text, isInside: true }))
   const texts: RingFigureLabel[] = [
     ...[...names, ...labels].map(({ id, text, isInside }) => ({
       text,
@@ -116,7 +128,7 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
     ...keyBoxes.flatMap(({ id, tone, box }): FigureShape[] => [
       { kind: 'path', d: tick(id, keyOffset), stroke: tone, strokeWidth: 1.5 },
       { kind: 'box', ...box, fill: 'paper', stroke: tone },
-      drawFigureText(at(id, keyOffset).x, at(id, keyOffset).y, id, { tone, isBold: true }),
+      drawFigureText(at(id, keyOffset).x, at(id, keyOffset).y, formatKeyId(id, notation), { tone, isBold: true }),
     ]),
     ...searches.flatMap((search) => drawSearch(circle, ...anglesOf(search), nodeRadius)),
     ...arrows.flatMap(({ curve: { from, control, to }, tone }) =>
@@ -136,7 +148,7 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
     }),
     ...legend.map(({ text, tone }, i) => drawFigureText(2, 12 + 20 * i, text, { tone, size: 15, anchor: 'start' })),
   ]
-  return { width: 2 * half, height: 2 * half, description, shapes }
+  return { width: 2 * half, height: 2 * half, description: writeInNotation(description, notation), shapes }
 }
 
 /** Keeps all IDs to scale, unless two shapes of one kind would overlap. Each kind has its IDs and its width. */

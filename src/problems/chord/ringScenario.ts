@@ -1,8 +1,9 @@
-import { createRecord } from '../../engine/text/collections.ts'
 import type { ChordActionInput } from '../../protocols/chord/config.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
+import { writeInNotation } from '../../protocols/dht/notation.ts'
 import { createProblemScenarioHeader } from '../observedRun.ts'
 import type { PracticeRing } from './ring.ts'
+import { configOfRing } from './ringSystem.ts'
 
 type ScenarioFields = Record<string, unknown>
 
@@ -14,14 +15,8 @@ export function createRingScenario(
   actions: ScenarioFields[],
 ): ScenarioFields {
   return {
-    ...createProblemScenarioHeader('chord', title),
-    config: {
-      bits: ring.bits,
-      nodes: ring.nodes,
-      keys: createRecord(keys, (key) => `V${key}`),
-      routing: 'finger',
-      ...(ring.firstFinger === 1 && { firstFinger: 1 }),
-    },
+    ...createProblemScenarioHeader('chord', writeInNotation(title, ring.notation)),
+    config: configOfRing({ ...ring, keys }),
     actions,
   }
 }

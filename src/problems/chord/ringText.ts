@@ -1,7 +1,7 @@
-import type { ChordExercise } from '../../page-models/chord/ring-exercise/chordExercise.ts'
 import { fingerStart } from '../../protocols/chord/node/fixFingers.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import type { ChordExercise } from './chordExercise.ts'
 import type { PracticeRing } from './ring.ts'
 
 /** Formats IDs with their noun: "node 4", "keys 4, 8 and 15". */
@@ -16,6 +16,9 @@ export const formatKeysBriefly = (keys: readonly DhtId[], maxListed: number): st
 export function describePracticeRing({ bits, nodes }: PracticeRing): string {
   return `A Chord ring has IDs of m = ${bits} bits (0 to ${2 ** bits - 1}) and the ${formatIdsWithNoun('node', nodes)}.`
 }
+
+export const describeRingWithKeys = ({ keys = [], ...ring }: PracticeRing): string =>
+  `${describePracticeRing(ring)} It stores ${keys.length === 0 ? 'no keys' : `the ${formatIdsWithNoun('key', keys)}`}.`
 
 export const describeFingerTableDefinition = (ring: PracticeRing): string =>
   `Fingers are numbered from ${ring.firstFinger ?? 0}. ${describeFingerFormula(ring)}`

@@ -1,13 +1,16 @@
 import { idsOfItems } from '../../engine/text/collections.ts'
-import type { ChordExercise } from '../../page-models/chord/ring-exercise/chordExercise.ts'
-import {
-  type ChordExerciseSolution,
-  listChangedFingerIndexes,
-} from '../../page-models/chord/ring-exercise/solveExercise.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import type { ProblemFigure } from '../figure.ts'
+import type { ChordExercise } from './chordExercise.ts'
 import { drawIdentifierRing, type RingProblemArrow } from './ringFigure.ts'
-import { describePracticeRing, formatChordQuestion, formatFingerNumbers, formatIdsWithNoun } from './ringText.ts'
+import {
+  describePracticeRing,
+  describeRingWithKeys,
+  formatChordQuestion,
+  formatFingerNumbers,
+  formatIdsWithNoun,
+} from './ringText.ts'
+import { type ChordExerciseSolution, listChangedFingerIndexes } from './solveExercise.ts'
 
 /** If more finger tables than this change, the arrows to the fingers' old targets are left out to avoid clutter. */
 const MAX_TABLES_WITH_OLD_ARROWS = 2
@@ -21,15 +24,14 @@ export function chipStyleOfExerciseNode({ answer }: ChordExerciseSolution, id: D
 }
 
 /** Draws the ring and its keys before the lookup, join or failure. */
-export function drawGivenChordRing({ bits, nodes, keys, question }: ChordExercise): ProblemFigure {
-  const ring = { bits, nodes: sortIdsAscending(nodes) }
-  const shownKeys = new Set(question.kind === 'lookup' ? [...keys, question.key] : keys)
+export function drawGivenChordRing({ bits, nodes, keys, notation, question }: ChordExercise): ProblemFigure {
+  const ring = { bits, nodes, notation }
   return drawIdentifierRing({
     ring,
-    description: describePracticeRing(ring),
+    description: describeRingWithKeys({ ...ring, keys }),
     mainNode: question.kind === 'lookup' ? question.from : undefined,
-    keys: [...shownKeys].map((id) => ({ id, tone: 'key' })),
-    legend: shownKeys.size === 0 ? [] : [{ text: 'Boxes are keys', tone: 'key' }],
+    keys: keys.map((id) => ({ id, tone: 'key' })),
+    legend: keys.length === 0 ? [] : [{ text: 'Boxes are keys', tone: 'key' }],
   })
 }
 
@@ -37,7 +39,7 @@ export function drawGivenChordRing({ bits, nodes, keys, question }: ChordExercis
 export function drawChordSolution(solution: ChordExerciseSolution, wrongHop?: RingProblemArrow): ProblemFigure {
   const { exercise, rows, answer } = solution
   const isLookup = answer.kind === 'lookup'
-  const ring = { bits: exercise.bits, nodes: sortIdsAscending(new Set([...exercise.nodes, ...idsOfItems(rows)])) }
+  const ring = { ...exercise, nodes: sortIdsAscending(new Set([...exercise.nodes, ...idsOfItems(rows)])) }
   const markedKeys = isLookup ? [answer.key] : answer.movedKeys
   const arrows = listArrows(solution)
   const summary = isLookup

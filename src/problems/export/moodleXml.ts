@@ -8,6 +8,7 @@ import { drawProblemSolution, formatFigureImageHtml, formatPromptHtml, formatSol
 import {
   ACCEPTED_LIST_NOTATIONS,
   describeExpectedAnswerKind,
+  describeHowToTypeIds,
   describeHowToTypeLists,
   expectsListOfNumbers,
   formatCorrectAnswerAsInputText,
@@ -46,7 +47,9 @@ export function formatMoodleProblem(name: string, problem: PracticeProblem): str
     formatPromptHtml(problem),
     formatFigureImageHtml(figure, '@@PLUGINFILE@@/problem.svg'),
     wrapInXmlElement('p', formatXmlTextElement('strong', problem.partsTitle)),
-    ...describeHowToTypeLists(problem.parts).map((sentence) => formatXmlTextElement('p', sentence)),
+    ...[...describeHowToTypeIds(problem.parts), ...describeHowToTypeLists(problem.parts)].map((sentence) =>
+      formatXmlTextElement('p', sentence),
+    ),
     ...problem.parts.map(formatPart),
   ]
   const feedback = [formatSolutionHtml(problem), formatFigureImageHtml(solution, '@@PLUGINFILE@@/solution.svg')]

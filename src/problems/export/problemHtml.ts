@@ -2,7 +2,7 @@ import { escapeHtml } from '../../engine/text/escapeHtml.ts'
 import type { ProblemFigure } from '../figure.ts'
 import type { PracticeProblem } from '../problem.ts'
 import { formatXmlElement, formatXmlTextElement, wrapInXmlElement } from './markup.ts'
-import { formatCorrectAnswerAsInputText, formatLabeledValue } from './typedAnswers.ts'
+import { formatSolvedPart } from './typedAnswers.ts'
 
 /** Writes the task and its conventions as paragraphs, and its program as a code block. */
 export function formatPromptHtml({ prompt, rules, code }: PracticeProblem): string {
@@ -25,7 +25,7 @@ export function formatSolutionHtml({ parts }: PracticeProblem): string {
   const items = parts.map((part) =>
     wrapInXmlElement(
       'li',
-      formatXmlTextElement('strong', formatLabeledValue(part.label, formatCorrectAnswerAsInputText(part))),
+      formatXmlTextElement('strong', formatSolvedPart(part)),
       '<br/>',
       escapeHtml(part.explanation),
       ...(part.working ? [formatXmlTextElement('em', part.working)] : []),

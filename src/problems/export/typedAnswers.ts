@@ -1,6 +1,7 @@
 import { compareNumbers } from '../../engine/text/collections.ts'
 import { formatStudentAnswer } from '../marking.ts'
 import type { ProblemPart } from '../problem.ts'
+import { withPrefixOfPart } from '../problem.ts'
 
 // Quiz platforms compare typed text literally. So an export tells the student one form of the answer, and also accepts
 // the usual other ways to write a list.
@@ -40,9 +41,16 @@ export const describeHowToTypeLists = (parts: readonly ProblemPart[]): string[] 
     ? [`Separate the numbers of a list with commas. If a list is empty, write "${EMPTY_LIST}".`]
     : []
 
+export const describeHowToTypeIds = (parts: readonly ProblemPart[]): string[] =>
+  parts.some(({ input }) => input.kind !== 'choice' && input.prefix) ? ['Type each ID without its letter.'] : []
+
 /** Puts a value after a label. A label that is a question needs no colon. */
 export const formatLabeledValue = (label: string, value: string): string =>
   `${label}${label.endsWith('?') ? '' : ':'} ${value}`
+
+/** Writes a part with its right value for a reader, in the problem's notation. */
+export const formatSolvedPart = (part: ProblemPart): string =>
+  formatLabeledValue(part.label, withPrefixOfPart(part, formatCorrectAnswerAsInputText(part)))
 
 /** Tells the student what kind of answer a part expects, such as "a number" or "Yes or No". */
 export function describeExpectedAnswerKind({ input }: ProblemPart): string {

@@ -1,10 +1,7 @@
-import { formatHashRingServers, type HashRingServer } from '../../page-models/chord/hashing-exercise/hashingInput.ts'
-import {
-  type HashingExerciseAnswer,
-  sortedServerPositions,
-} from '../../page-models/chord/hashing-exercise/solveHashing.ts'
+import { formatHashRingServers, type HashRingServer } from '../../protocols/dht/hashRingInput.ts'
 import { drawIdentifierRing } from '../chord/ringFigure.ts'
 import { figureColorOfItem } from '../figure.ts'
+import { type HashingExerciseAnswer, sortedServerPositions } from './solveHashing.ts'
 
 /** A long name keeps its first and last character, so that "cache1" and "cache2" still differ. */
 const abbreviate = (name: string) => name.replace(/^(.).{2,}(.)$/u, '$1$2')

@@ -1,27 +1,26 @@
 import { sum } from 'd3-array'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import {
-  formatHashedKey,
   formatHashRingServers,
+  formatKeysWithHashes,
   HASHING_EXERCISE_LIMITS,
   type HashingExercise,
-  hashingExerciseUrlCodec,
   parseAddedServer,
   parseHashedKeys,
   parseHashRingServers,
   parseRemovedServer,
-} from '../../page-models/chord/hashing-exercise/hashingInput.ts'
-import {
-  type HashingExerciseAnswer,
-  solveHashingExercise,
-  sortedServerPositions,
-} from '../../page-models/chord/hashing-exercise/solveHashing.ts'
+} from '../../protocols/dht/hashRingInput.ts'
 import { clockwiseIdDistance, lastNodeBefore } from '../chord/ring.ts'
-import type { ExerciseDefinition, SolvedProblem } from '../definition.ts'
+import type { ExerciseDefinition, ProblemFieldTexts, SolvedProblem } from '../definition.ts'
 import { expectPercentage, type ProblemPart } from '../problem.ts'
 import { drawHashingExercise } from './hashingFigure.ts'
 import { createHashingExerciseScenario } from './hashingScenario.ts'
-import { describeAddedOrRemovedServer } from './hashingText.ts'
+import { describeAddedOrRemovedServer, describeHashingExerciseAnswer } from './hashingText.ts'
+import { type HashingExerciseAnswer, solveHashingExercise, sortedServerPositions } from './solveHashing.ts'
+
+export interface HashingTables extends HashingExerciseAnswer {
+  readonly hasRun: boolean
+}
 
 const HINT = 'A key belongs to the first position at or after its hash, going clockwise.'
 
@@ -34,18 +33,25 @@ export const consistentHashingExercise: ExerciseDefinition<HashingExercise> = {
     added: { label: 'Server to add (optional)', width: 170, refersTo: 'servers' },
     removed: { label: 'Server to remove (optional)', width: 190 },
   },
-  example: { size: '100', servers: 'A: 10, 55; B: 25, 70; C: 45', keys: '5, 31, 77', added: 'D: 35', removed: '' },
+  // Stored lectures whose screens have no values show this example.
+  example: {
+    size: '100',
+    servers: 'A: 10, 55; B: 25, 70; C: 45, 90',
+    keys: '5, 18, 31, 42, 59, 62, 77, 97',
+    added: 'D: 35, 80',
+    removed: '',
+  },
+  propose: ({ removed }): ProblemFieldTexts => (removed?.trim() ? { added: '' } : {}),
   parse(fields) {
     const size = fields.integer('size', 2, HASHING_EXERCISE_LIMITS.size)
     const servers = fields.read('servers', (text) => parseHashRingServers(text, size))
     const keys = fields.read('keys', (text) => parseHashedKeys(text, size))
-    const ring = { ...hashingExerciseUrlCodec.defaults, size, servers, keys }
+    const ring = { size, servers, keys }
     const [isAdded, isRemoved] = [fields.texts.added?.trim(), fields.texts.removed?.trim()]
     if (isAdded && isRemoved) fields.refuse('removed', 'Add a server or remove a server, but not both.')
-    if (isAdded)
-      return { ...ring, question: 'add', added: fields.read('added', (text) => parseAddedServer(text, ring)) }
-    if (!isRemoved) return { ...ring, question: 'owners' }
-    return { ...ring, question: 'remove', removed: fields.read('removed', (text) => parseRemovedServer(text, servers)) }
+    if (isAdded) return { ...ring, added: fields.read('added', (text) => parseAddedServer(text, ring)) }
+    if (!isRemoved) return ring
+    return { ...ring, removed: fields.read('removed', (text) => parseRemovedServer(text, servers)) }
   },
   solve,
 }
@@ -90,16 +96,26 @@ function solve(exercise: HashingExercise): SolvedProblem {
   const rules = change
     ? `${HINT} Hashes are uniformly distributed. For mod N, assume a very large range of hashes. Round to 3 significant digits.`
     : HINT
+  const scenario = createHashingExerciseScenario(exercise, answer)
   return {
     headline,
     rules,
     hints: [HINT],
-    prompt: `A ring of size ${size} has the servers ${formatHashRingServers(answer.change?.kind === 'add' ? answer.serversAfter : servers)}. The keys have the hashes ${keys.map(formatHashedKey).join(', ')}. ${headline} ${rules}`,
+    prompt: `A ring of size ${size} has the servers ${formatHashRingServers(answer.change?.kind === 'add' ? answer.serversAfter : servers)}. The keys have the hashes ${formatKeysWithHashes(keys)}. ${headline} ${rules}`,
     given: exercise,
     answer,
-    scenario: createHashingExerciseScenario(exercise, answer),
+    scenario,
     partsTitle: 'Servers of the keys',
     parts: [...ownerParts, ...createMovedShareParts(size, answer)],
+    worked: {
+      headline: describeHashingExerciseAnswer(answer),
+      results: {
+        ring: { moved: answer.movedOnRing.length },
+        modulo: { moved: answer.movedByModulo.length },
+        keys: answer.rows.map(({ key, after }) => ({ id: key, server: after.ringServer })),
+      },
+      tables: { ...answer, hasRun: scenario !== undefined } satisfies HashingTables,
+    },
     // The keys are drawn only with the solution, because their positions would reveal their servers.
     draw: (submitted) => drawHashingExercise(size, submitted ? answer : { ...answer, rows: [], movedOnRing: [] }),
   }

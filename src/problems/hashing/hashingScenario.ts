@@ -1,14 +1,11 @@
 import { SCENARIO_SCHEMA_VERSION, type ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { withoutItem } from '../../engine/text/collections.ts'
-import type { HashingExercise } from '../../page-models/chord/hashing-exercise/hashingInput.ts'
-import {
-  type HashingExerciseAnswer,
-  sortedServerPositions,
-} from '../../page-models/chord/hashing-exercise/solveHashing.ts'
 import { keysMovedByConsistentHashing } from '../../protocols/chord/keyAssignment.ts'
+import type { HashingExercise } from '../../protocols/dht/hashRingInput.ts'
 import { findKeyOwner, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { lastNodeBefore } from '../chord/ring.ts'
 import { describeAddedOrRemovedServer, formatHashedKeys } from './hashingText.ts'
+import { type HashingExerciseAnswer, sortedServerPositions } from './solveHashing.ts'
 
 /** The actions of one part of the run, and the key steps that explain them. */
 interface RunPart {

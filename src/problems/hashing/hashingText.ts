@@ -2,11 +2,8 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import { maxOverItems } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { changedValueInSentence, say } from '../../narration/sentence.ts'
-import type {
-  HashingExerciseAnswer,
-  RingOrModuloServerFieldName,
-} from '../../page-models/chord/hashing-exercise/solveHashing.ts'
 import { formatKeysBriefly } from '../chord/ringText.ts'
+import type { HashingExerciseAnswer, RingOrModuloServerFieldName } from './solveHashing.ts'
 
 const MAX_LISTED_KEYS = 5
 

@@ -1,6 +1,6 @@
 import { distinctItems, withoutItem } from '../../engine/text/collections.ts'
-import type { DatanodeInRack } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import type { DatanodeInRack } from './fileWrite.ts'
 
 /**
  * Lists datanodes in alphabetical order, so that their order does not reveal which datanode comes first in the

@@ -1,13 +1,14 @@
 import { groups, range } from 'd3-array'
-import { maxOverItems } from '../../engine/text/collections.ts'
-import type { HdfsFilePlacement, HdfsFileWriteParameters } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
+import { findByName, inclusiveIntegerRange, maxOverItems } from '../../engine/text/collections.ts'
 import { drawFigureText, type FigureShape, type ProblemFigure } from '../figure.ts'
+import type { HdfsFilePlacement, HdfsFileWriteParameters } from './fileWrite.ts'
 
 /** On a phone, a wider figure would shrink its text below 13 px. */
 const WIDTH = 410
 const FILE_BAR = { x: 4, y: 34, width: 402, height: 40 } as const
 const RACK = { y: 128, width: 130, pitch: 136, headerHeight: 40, perRow: 3 } as const
 const MAX_DRAWN_BLOCKS = 7
+const MAX_LISTED_BLOCKS = 4
 const CHARACTER_WIDTH = 10.5
 const DATANODE = { margin: 5, height: 50, pitch: 58 } as const
 
@@ -57,7 +58,7 @@ function drawDatanode(name: string, x: number, y: number, { write, noteOf }: Pla
   const width = RACK.width - 2 * DATANODE.margin
   const note = noteOf?.(name)
   const center = x + width / 2
-  // Only an exercise's list of four blocks is too long for the normal size.
+  // Only a list of four blocks is too long for the normal size.
   const noteSize = note && note.text.length > 14 ? 15 : 16
   return [
     {
@@ -76,7 +77,21 @@ function drawDatanode(name: string, x: number, y: number, { write, noteOf }: Pla
   ]
 }
 
-/** Draws the file above the racks. Practice problems and exercises share it. */
+/** Names the blocks on a datanode. If the file has many blocks, it gives only their number. */
+export function describeStoredReplicas(
+  { blockCount, blockAt, datanodes }: HdfsFilePlacement,
+  name: string,
+): string | undefined {
+  const count = findByName(datanodes, name)?.replicaCount
+  if (!count) return undefined
+  const plural = count === 1 ? '' : 's'
+  if (blockCount > MAX_LISTED_BLOCKS)
+    return `${count.toLocaleString('en', { notation: count < 1e6 ? 'standard' : 'compact' })} replica${plural}`
+  const numbers = inclusiveIntegerRange(1, blockCount).filter((number) => blockAt(number - 1).replicas.includes(name))
+  return `block${plural} ${numbers.join(', ')}`
+}
+
+/** Draws the file above the racks. */
 export function drawHdfsPlacementFigure(data: PlacementFigureData): ProblemFigure {
   const { write, description, formatSize } = data
   const members = groups(write.datanodes, ({ rack }) => rack)

@@ -1,66 +1,46 @@
-import { BYTES_PER_MB } from '../../engine/text/binarySize.ts'
+import { BYTES_PER_MB, formatExactBinarySize } from '../../engine/text/binarySize.ts'
 import { distinctItems, findByName } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
-import { placeHdfsFiles } from '../../page-models/hdfs/write-exercise/fileWrite.ts'
-import {
-  createFileWriteScenario,
-  stepSelectorsByHdfsAnswerPart,
-} from '../../page-models/hdfs/write-exercise/scenario.ts'
-import {
-  formatByteSizeForInput,
-  formatFileGroup,
-  formatFileSizeList,
-  HDFS_EXERCISE_LIMITS,
-  parseByteSizeInput,
-  parseFileSizeList,
-} from '../../page-models/hdfs/write-exercise/settings.ts'
-import { simulateSmallHadoopRun } from '../../page-models/mapreduce/simulateSmallRun.ts'
-import type { BlockInfo } from '../../protocols/hdfs/state.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart } from '../problem.ts'
 import { createKnownMistakeExplainer, createNumberInput } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
 import { MEGABYTES } from '../quantity.ts'
+import { placeHdfsFiles } from './fileWrite.ts'
+import { formatHdfsSystem, hdfsSystem } from './hdfsSystem.ts'
 import { formatReplicaDatanodeList } from './placementChoices.ts'
-import { drawHdfsPlacementFigure } from './placementFigure.ts'
-import {
-  chooseHdfsPlacementQuestion,
-  describeDatanodesInRacks,
-  formatDatanodesInRacks,
-  groupDatanodesByRack,
-  type HdfsPlacementQuestion,
-  listHdfsPlacementRules,
-  parseDatanodesInRacks,
-} from './placementTask.ts'
+import { describeStoredReplicas, drawHdfsPlacementFigure } from './placementFigure.ts'
+import { chooseHdfsPlacementQuestion, type HdfsPlacementQuestion, listHdfsPlacementRules } from './placementTask.ts'
+import { describeDatanodesInRacks, groupDatanodesByRack } from './typedRacks.ts'
+import { formatFileGroup, formatFileSizeList, parseFileSizeList } from './typedSizes.ts'
+import { workOutHdfsFiles } from './workedFiles.ts'
+import { createFileWriteScenario, MAX_SIMULATED_HDFS_BLOCKS, stepSelectorsByHdfsAnswerPart } from './writeScenario.ts'
 
 /** Asks for the blocks and storage of files, and for the placement that follows Hadoop's default policy. */
 export const hdfsPlacementProblem: ProblemDefinition<HdfsPlacementQuestion> = {
   fields: {
+    ...hdfsSystem.fields,
     file: { label: 'File size (or several sizes)', width: 190 },
-    block: { label: 'Block size', width: 100 },
-    replication: { label: 'Replication factor', width: 124 },
-    racks: { label: 'Datanodes of each rack, or “3 × 2”', width: 290 },
     writer: { label: 'Writer (or “client”)', width: 130 },
   },
+  help: hdfsSystem.help,
+  example: { ...hdfsSystem.example, file: '200 MB', writer: 'client' },
   parse(fields) {
+    const system = hdfsSystem.parse(fields)
+    const { datanodes } = system
     const sizes = fields.read('file', parseFileSizeList)
-    const blockBytes = fields.read('block', (text) => parseByteSizeInput(text, HDFS_EXERCISE_LIMITS.blockBytes))
-    const datanodes = fields.read('racks', parseDatanodesInRacks)
-    const replication = fields.integer('replication', 1, Math.min(datanodes.length, HDFS_EXERCISE_LIMITS.replication))
     const writer = fields.texts.writer?.trim() || 'client'
     if (writer !== 'client' && !findByName(datanodes, writer))
       fields.refuse(
         'writer',
         `Enter a datanode such as ${datanodes[0]?.name}, or “client” for a writer outside the cluster.`,
       )
-    return { sizes, blockBytes, replication, datanodes, writer }
+    return { ...system, sizes, writer }
   },
-  format: ({ sizes, blockBytes, replication, datanodes, writer }) => ({
-    file: formatFileSizeList(sizes),
-    block: formatByteSizeForInput(blockBytes),
-    replication,
-    racks: formatDatanodesInRacks(datanodes),
-    writer,
+  format: (question) => ({
+    ...formatHdfsSystem(question),
+    file: formatFileSizeList(question.sizes),
+    writer: question.writer,
   }),
   generate: chooseHdfsPlacementQuestion,
   solve,
@@ -75,16 +55,15 @@ const createSizeInput = (size_mb: number) => ({
 })
 
 function solve(question: HdfsPlacementQuestion): SolvedProblem {
-  const { sizes, replication, datanodes, writer, choices } = question
-  // The run stops after the first blocks of the first file, so the totals come from the namenode's placement rule.
-  const { files, fileCount, blockCount: blocks, storedBytes } = placeHdfsFiles(question, sizes)
+  const { sizes, datanodes, writer, choices } = question
+  // The run stops after the first blocks of the first file, so the answers come from the namenode's placement rule.
+  const totals = placeHdfsFiles(question, sizes)
+  const { files, fileCount, blockCount: blocks, storedBytes } = totals
   const first = files[0] as (typeof files)[number]
   const write = { ...question, fileBytes: first.fileBytes }
-  const scenario = createFileWriteScenario(write)
-  const { cluster } = simulateSmallHadoopRun(scenario.config, scenario.actions)
-  const written = Object.values(cluster.namenode.files).flat()
-  const { replicas } = written[0] as BlockInfo
-  const at = stepSelectorsByHdfsAnswerPart(writer, written.length)
+  const { replicas } = first.blockAt(0)
+  const replication = replicas.length
+  const at = stepSelectorsByHdfsAnswerPart(writer, Math.min(first.blockCount, MAX_SIMULATED_HDFS_BLOCKS))
   const [file_mb, block_mb, last_block_mb, storage_mb] = [
     first.fileBytes,
     question.blockBytes,
@@ -165,11 +144,12 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
   const hints = listHdfsPlacementRules(write)
   const rules = [
     ...hints,
+    ...(replication < question.replication ? ['A datanode stores at most one replica of a block.'] : []),
     placements
       ? 'Exactly one of the listed placements follows the default placement policy of HDFS.'
       : 'If no datanode meets a placement rule, HDFS uses any other datanode. 1 GB is 1,024 MB.',
   ].join(' ')
-  const task = `${writer === 'client' ? 'A client' : `Datanode ${writer}`} writes ${isOneFile ? 'a file of' : 'files with the sizes'} ${joinItemsWithAnd(sizes.map((size) => (placements ? `${file_mb} MB` : formatFileGroup(size))))} to HDFS, in blocks of ${block_mb} MB with replication factor ${replication}.`
+  const task = `${writer === 'client' ? 'A client' : `Datanode ${writer}`} writes ${isOneFile ? 'a file of' : 'files with the sizes'} ${joinItemsWithAnd(sizes.map((size) => (placements ? `${file_mb} MB` : formatFileGroup(size))))} to HDFS, in blocks of ${block_mb} MB with replication factor ${question.replication}.`
   const rackList = describeDatanodesInRacks(datanodes)
   const choiceQuestion = placements
     ? ` Which of these placements is possible for the first block: ${placements.map((choice) => `(${choice})`).join(', ')}?`
@@ -179,14 +159,16 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
     rules,
     hints,
     prompt: `${rackList} ${task} How many blocks does the file have, how large is the last block, and how many MB do all datanodes store together?${choiceQuestion} ${rules}`,
-    given: { file_mb, block_mb, replication, racks, writer, placements },
+    given: { file_mb, block_mb, replication: question.replication, racks, writer, placements },
     answer: { blocks, last_block_mb, storage_mb, placement },
-    scenario,
+    scenario: createFileWriteScenario(write),
     partsTitle: 'Blocks, storage and placement',
     parts,
+    worked: workOutHdfsFiles({ write, placement: first, totals }),
     draw(submitted) {
       const description = `A file of ${file_mb} MB. ${rackList} The writer runs on ${writer}.`
-      const figure = { write, description, formatSize: (bytes: number) => `${toMegabytes(bytes)} MB` }
+      const formatSize = placements ? (bytes: number) => `${toMegabytes(bytes)} MB` : formatExactBinarySize
+      const figure = { write, description, formatSize }
       if (submitted === undefined) return drawHdfsPlacementFigure(figure)
       const chosen = String(submitted[3] ?? '').split(', ')
       return drawHdfsPlacementFigure({
@@ -194,6 +176,10 @@ function solve(question: HdfsPlacementQuestion): SolvedProblem {
         description: `${description} The last of its ${first.blockCount} blocks has ${last_block_mb} MB. The first block is on ${placement}.`,
         placement: first,
         noteOf(name) {
+          if (!placements) {
+            const text = describeStoredReplicas(first, name)
+            return text === undefined ? undefined : { text, tone: 'key' }
+          }
           if (replicas.includes(name)) return { text: 'block 1', tone: 'key' }
           return chosen.includes(name) ? { text: 'your choice', tone: 'wrong' } : undefined
         },

@@ -1,34 +1,65 @@
 import { sort } from 'd3-array'
 import { formatExactBinarySize } from '../../engine/text/binarySize.ts'
-import { findById, findByName, idsOfItems, isNotUndefined, namesOfItems } from '../../engine/text/collections.ts'
+import {
+  findById,
+  findByName,
+  idsOfItems,
+  inclusiveIntegerRange,
+  isNotUndefined,
+  namesOfItems,
+} from '../../engine/text/collections.ts'
 import { removeTitleRow, splitPastedList } from '../../engine/text/pastedList.ts'
-import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
+import {
+  fillFields,
+  type ProblemDefinition,
+  type ProblemFieldTexts,
+  readForm,
+  type SolvedProblem,
+} from '../definition.ts'
 import type { ProblemPart } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import { formatHdfsSystem, hdfsSystem } from './hdfsSystem.ts'
 import { drawHdfsPlacementFigure } from './placementFigure.ts'
-import { describeDatanodesInRacks, formatDatanodesInRacks, parseDatanodesInRacks } from './placementTask.ts'
 import {
   chooseHdfsRepairQuestion,
+  findUrgentFailure,
   type HdfsRepairQuestion,
   placeFileToRepair,
   simulateHdfsRepair,
 } from './repairTask.ts'
+import { describeDatanodesInRacks } from './typedRacks.ts'
+
+const BLOCK_COUNT = { min: 1, max: 5 }
 
 /** Asks for the namenode's first repair after disks fail together, and whether it outruns the next failure. */
 export const hdfsRepairProblem: ProblemDefinition<HdfsRepairQuestion> = {
   fields: {
-    racks: { label: 'Datanodes of each rack', width: 220 },
-    blockCount: { label: 'Blocks', width: 70 },
+    ...hdfsSystem.fields,
+    blockCount: { label: 'Blocks', range: BLOCK_COUNT },
     failed: { label: 'Failed disks', width: 100 },
     timeout_s: { label: 'Timeout (s)', width: 90 },
     copy_s: { label: 'Copy time (s)', width: 100 },
     next: { label: 'Next disk to fail', width: 110 },
     delay_s: { label: 'Seconds later', width: 100 },
   },
+  help: hdfsSystem.help,
+  example: { ...hdfsSystem.example, blockCount: '4', timeout_s: '45', copy_s: '20', delay_s: '60' },
+  propose: proposeFailures,
   parse(fields) {
-    const datanodes = fields.read('racks', parseDatanodesInRacks)
-    if (datanodes.some(({ rack }, i) => rack === 'r4' || rack === datanodes[i + 3]?.rack))
+    const system = hdfsSystem.parse(fields)
+    const { datanodes, replication } = system
+    if (
+      datanodes.every(({ rack }) => rack === 'r1') ||
+      datanodes.some(({ rack }, i) => rack === 'r4' || rack === datanodes[i + 3]?.rack)
+    )
       fields.refuse('racks', 'Enter 2 or 3 racks with at most 3 datanodes each.')
+    if (replication < 2)
+      fields.refuse('replication', 'Enter at least 2 replicas, because a repair copies a remaining replica.')
+    if (replication >= datanodes.length)
+      fields.refuse(
+        'replication',
+        'Enter fewer replicas than datanodes, because a copy needs a datanode without the block.',
+      )
     const failed = splitPastedList(removeTitleRow(fields.texts.failed ?? ''))
     if (failed.some((name, i) => !findByName(datanodes, name) || failed.indexOf(name) < i))
       fields.refuse('failed', 'Enter different datanodes from the racks.')
@@ -38,15 +69,29 @@ export const hdfsRepairProblem: ProblemDefinition<HdfsRepairQuestion> = {
     const copy_s = fields.integer('copy_s', 1, 60)
     const delay_s = fields.integer('delay_s', timeout_s + 1, 900)
     if (delay_s === timeout_s + copy_s) fields.refuse('delay_s', 'Enter a time before or after the end of the copy.')
-    return { datanodes, blockCount: fields.integer('blockCount', 1, 5), failed, timeout_s, copy_s, next, delay_s }
+    const blockCount = fields.integer('blockCount', BLOCK_COUNT.min, BLOCK_COUNT.max)
+    return { ...system, blockCount, failed, timeout_s, copy_s, next, delay_s }
   },
-  format: ({ datanodes, failed, ...rest }) => ({
-    ...rest,
-    racks: formatDatanodesInRacks(datanodes),
-    failed: failed.join(', '),
-  }),
+  format(question) {
+    const { blockCount, failed, timeout_s, copy_s, next, delay_s } = question
+    const { blockBytes, replication } = placeFileToRepair(question).write
+    const system = formatHdfsSystem({ datanodes: question.datanodes, blockBytes, replication })
+    return { ...system, blockCount, failed: failed.join(', '), timeout_s, copy_s, next, delay_s }
+  },
   generate: chooseHdfsRepairQuestion,
   solve,
+}
+
+/** Proposes the largest file, and failures, for which one block is the most urgent. */
+function proposeFailures(typed: ProblemFieldTexts): ProblemFieldTexts {
+  const { value: system } = readForm(hdfsSystem, fillFields(hdfsSystem, typed))
+  if (system === undefined) return {}
+  const counts = inclusiveIntegerRange(BLOCK_COUNT.min, BLOCK_COUNT.max).toReversed()
+  for (const blockCount of counts.filter((count) => count === Number(typed.blockCount ?? count))) {
+    const failure = findUrgentFailure({ ...system, blockCount })
+    if (failure) return { blockCount: String(blockCount), failed: failure.failed.join(', '), next: failure.last }
+  }
+  return {}
 }
 
 const HINTS = [
@@ -76,10 +121,10 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
     next === from
       ? `Block ${block} ${survives ? 'survives' : 'is lost'}, because its copy needs ${next} for the first ${timeout_s + copy_s} s, and that disk fails after ${delay_s} s.`
       : `The file survives, because every block has a live replica on a datanode other than ${next}.`
-  // A block lists its three first datanodes even if they are dead, so a fourth entry is the finished copy.
+  // A block lists its original datanodes even if they are dead, so a further entry is the finished copy.
   const fateCheck = {
-    path: `blocks.${idsOfItems(blocks).indexOf(block)}.replicas.${survives ? 3 : 'length'}`,
-    equals: survives ? to : 3,
+    path: `blocks.${idsOfItems(blocks).indexOf(block)}.replicas.${survives ? write.replication : 'length'}`,
+    equals: survives ? to : write.replication,
   }
   const parts: ProblemPart[] = [
     {
@@ -158,6 +203,7 @@ function solve(question: HdfsRepairQuestion): SolvedProblem {
     },
     partsTitle: 'Repair',
     parts,
+    worked: { headline: `The namenode first *copies ${block}* from [${from}] to [${to}]. ${fate}` },
     draw(submitted) {
       const copy = submitted && { block, from, to }
       const figure = drawHdfsPlacementFigure({

@@ -1,23 +1,21 @@
 import { cross, sort } from 'd3-array'
 import { stableNamesOfMessages } from '../../engine/run/stableNamesOfSteps.ts'
 import { BYTES_PER_MB } from '../../engine/text/binarySize.ts'
-import { createArray, findByName, namesOfItems } from '../../engine/text/collections.ts'
+import { createArray, findByName, namesOfItems, withoutItem, withoutItems } from '../../engine/text/collections.ts'
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
-import {
-  configForFileWrite,
-  createDatanodesInRacks,
-  type DatanodeInRack,
-  placeHdfsFile,
-} from '../../page-models/hdfs/write-exercise/fileWrite.ts'
+import { MAX_SIMULATED_FILE_CONTENT_BYTES } from '../../protocols/hdfs/fileData.ts'
 import type { UnderReplicatedBlock } from '../../protocols/hdfs/state.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import { createProblemScenarioHeader, runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import { configOfHdfsSystem, createDatanodesInRacks, type HdfsSystem, placeHdfsFile } from './fileWrite.ts'
 
-export interface HdfsRepairQuestion {
-  /** Their order within each rack determines the placement. */
-  readonly datanodes: readonly DatanodeInRack[]
+/** Generated problems have the default block size and replication factor. */
+interface FileToRepair extends Pick<HdfsSystem, 'datanodes'>, Partial<Omit<HdfsSystem, 'datanodes'>> {
   readonly blockCount: number
+}
+
+export interface HdfsRepairQuestion extends FileToRepair {
   /** The datanodes whose disks fail together. */
   readonly failed: readonly string[]
   readonly timeout_s: number
@@ -27,14 +25,17 @@ export interface HdfsRepairQuestion {
   readonly delay_s: number
 }
 
-const BLOCK_BYTES = 64 * BYTES_PER_MB
-
 /** Returns the write of the file, and its blocks as the namenode places them. */
-export function placeFileToRepair({ datanodes, blockCount }: Pick<HdfsRepairQuestion, 'datanodes' | 'blockCount'>) {
+export function placeFileToRepair({
+  datanodes,
+  blockCount,
+  blockBytes = 64 * BYTES_PER_MB,
+  replication = 3,
+}: FileToRepair) {
   const write = {
-    fileBytes: blockCount * BLOCK_BYTES,
-    blockBytes: BLOCK_BYTES,
-    replication: 3,
+    fileBytes: blockCount * blockBytes,
+    blockBytes,
+    replication,
     writer: 'client',
     // The namenode chooses round robin, so alternating racks spread the blocks evenly.
     datanodes: sort(datanodes, (datanode) => datanodes.filter(({ rack }) => rack === datanode.rack).indexOf(datanode)),
@@ -42,6 +43,19 @@ export function placeFileToRepair({ datanodes, blockCount }: Pick<HdfsRepairQues
   const placement = placeHdfsFile(write)
   const blocks = createArray(blockCount, (i) => ({ id: `blk_${i + 1}`, replicas: placement.blockAt(i).replicas }))
   return { write, placement, blocks }
+}
+
+/** Returns failures that leave exactly one block with one replica, and the datanode that has this replica. */
+export function findUrgentFailure(file: FileToRepair): { failed: string[]; last: string } | undefined {
+  const { blocks } = placeFileToRepair(file)
+  const rackOf = (name: string) => findByName(file.datanodes, name)?.rack
+  return blocks
+    .flatMap(({ replicas }) => replicas.map((last) => ({ failed: sort(withoutItem(replicas, last)), last })))
+    .find(
+      ({ failed, last }) =>
+        blocks.filter(({ replicas }) => withoutItems(replicas, failed).length < 2).length === 1 &&
+        file.datanodes.some(({ name, rack }) => rack !== rackOf(last) && !failed.includes(name)),
+    )
 }
 
 export function chooseHdfsRepairQuestion(random: ProblemRandomGenerator): HdfsRepairQuestion {
@@ -78,16 +92,18 @@ export function chooseHdfsRepairQuestion(random: ProblemRandomGenerator): HdfsRe
 export function simulateHdfsRepair(question: HdfsRepairQuestion) {
   const { blockCount, failed, timeout_s, copy_s, next, delay_s } = question
   const { write } = placeFileToRepair(question)
+  // A block with contents crosses one link of its pipeline after another. A larger block streams through all at once.
+  const write_s = blockCount * copy_s * (write.fileBytes > MAX_SIMULATED_FILE_CONTENT_BYTES ? 1 : write.replication)
   // The disks fail after the write and just before a heartbeat, so that the detection takes the whole timeout.
-  const failure_ms = 1000 * timeout_s * Math.ceil((blockCount * copy_s + 2) / timeout_s) - 100
+  const failure_ms = 1000 * timeout_s * Math.ceil((write_s + 2) / timeout_s) - 100
   function run(...laterActions: object[]) {
     const scenario = {
       ...createProblemScenarioHeader('mapreduce', 'Repair after disk failures', 1),
       config: {
-        ...configForFileWrite(write),
+        ...configOfHdfsSystem(write),
         heartbeat_s: timeout_s / 3,
         timeout_s,
-        costs: { net_mb_s: BLOCK_BYTES / 1e6 / copy_s },
+        costs: { net_mb_s: write.blockBytes / 1e6 / copy_s },
       },
       actions: [
         { do: 'write', file: 'log.txt', bytes: write.fileBytes },

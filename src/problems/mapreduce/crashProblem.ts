@@ -177,6 +177,9 @@ function solve(question: WorkerCrashQuestion): SolvedProblem {
     scenario: { ...scenario, beats: beats.map((keyStep) => ({ ...keyStep, show: { schedule: true } })) },
     partsTitle: 'Re-execution',
     parts,
+    worked: {
+      headline: `After worker [${crashed}] crashes, *the master runs ${formatTasks(repeated)} again*. The job needs ${formatCount(mapAttemptCount, 'map task attempt')}.`,
+    },
     draw: (submitted) =>
       submitted
         ? drawWorkerCrashFigure(

@@ -1,7 +1,7 @@
 import { createArray, maxOverItems } from '../../engine/text/collections.ts'
-import type { ObservedReducer } from '../../page-models/mapreduce/word-count-exercise/observedReducers.ts'
 import type { FigureColorName, FigureShape, ProblemFigure } from '../figure.ts'
-import { formatShufflePair, type ShuffleQuestion, type SummingJob } from './shuffleTask.ts'
+import type { ObservedReducer } from './observedReducers.ts'
+import { formatShufflePair, type JobSystem, type SummingJob } from './shuffleTask.ts'
 import { drawTaskCard, type TaskCardColumn, taskCardHeight } from './taskCard.ts'
 
 const MIN_WIDTH = 480
@@ -11,11 +11,16 @@ const COMBINER_HEIGHT = 30
 const SHUFFLE_HEIGHT = 80
 
 export function describeMapOutputs({ mapOutputs }: SummingJob): string {
-  return mapOutputs.map((pairs, i) => `Map task ${i} emits ${pairs.map(formatShufflePair).join(', ')}.`).join(' ')
+  return mapOutputs
+    .map((pairs, i) => `Map task ${i} emits ${pairs.map(formatShufflePair).join(', ') || 'no pairs'}.`)
+    .join(' ')
 }
 
 /** Draws the map tasks above the reducers. With `observed`, it also draws the shuffle and each reducer's input. */
-export function drawShuffleFigure(task: ShuffleQuestion, observed?: readonly ObservedReducer[]): ProblemFigure {
+export function drawShuffleFigure(
+  task: JobSystem & { readonly key?: string },
+  observed?: readonly ObservedReducer[],
+): ProblemFigure {
   const { mapOutputs, reducers, combiner, key } = task
   const groups = observed?.map((reducer) =>
     reducer.groups.map(([other, values]) => ({ other, text: `${other}: ${values.join(', ')}` })),

@@ -1,21 +1,21 @@
+import { encodeUtf8 } from '../../engine/input/utf8.ts'
 import { compareNumbers, createArray } from '../../engine/text/collections.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
-import {
-  type ObservedReducer,
-  observeReducers,
-} from '../../page-models/mapreduce/word-count-exercise/observedReducers.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import {
   formatReducerLetterRange,
   HASH_FUNCTION_NAMES,
   partitionHashOf,
 } from '../../protocols/mapreduce/data/partitioners.ts'
-import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
+import { fillFields, type ProblemDefinition, readForm, type SolvedProblem } from '../definition.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemPart } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import { formatValueList, proposeKeyToFollow, readKeyToFollow } from './followedKey.ts'
+import { formatJobFields, jobSystem, requirePairsInEverySplit } from './jobSystem.ts'
+import { type ObservedReducer, observeReducers } from './observedReducers.ts'
 import { describeMapOutputs, drawShuffleFigure } from './shuffleFigure.ts'
 import {
   explainWrongReduceOutput,
@@ -23,49 +23,33 @@ import {
   explainWrongReducerInputValues,
   explainWrongShufflePairCount,
 } from './shuffleMistakes.ts'
-import { chooseShuffleQuestion, type ShuffleAnswer, type ShuffleQuestion, shuffleKeysOf } from './shuffleTask.ts'
-import { createSummingJobScenario, formatSummingJob, parseSummingJob, SUMMING_JOB_FIELDS } from './summingJob.ts'
+import {
+  chooseShuffleQuestion,
+  describeKeyRange,
+  type ShuffleAnswer,
+  type ShuffleQuestion,
+  shuffleKeysOf,
+} from './shuffleTask.ts'
+import { createSummingJobScenario } from './summingJob.ts'
 
 export const shuffleKeyProblem: ProblemDefinition<ShuffleQuestion> = {
-  fields: {
-    maps: SUMMING_JOB_FIELDS.maps,
-    key: { label: 'Key to follow', width: 110 },
-    reducers: SUMMING_JOB_FIELDS.reducers,
-    combiner: { label: 'Combiner', options: { off: 'Off', on: 'On' } },
-    partitioner: SUMMING_JOB_FIELDS.partitioner,
-    boundaries: SUMMING_JOB_FIELDS.boundaries,
+  fields: { ...jobSystem.fields, key: { label: 'Key to follow', width: 110 } },
+  example: { ...jobSystem.example, key: 'be' },
+  propose(typed) {
+    const job = readForm(jobSystem, fillFields(jobSystem, typed)).value
+    return { ...jobSystem.propose(typed), ...(job && { key: proposeKeyToFollow(job) }) }
   },
   parse(fields) {
-    const job = parseSummingJob(fields)
-    const typedKey = fields.texts.key?.trim() ?? ''
-    const keys = shuffleKeysOf(job)
-    const key = [typedKey, typedKey.toLowerCase()].find((wanted) => keys.includes(wanted))
-    return {
-      ...job,
-      combiner: fields.texts.combiner === 'on',
-      key: key ?? fields.refuse('key', `Enter a key that a map task emits, such as ${keys[0]}.`),
-    }
+    const job = requirePairsInEverySplit(fields, jobSystem.parse(fields))
+    return { ...job, key: readKeyToFollow(fields, job) }
   },
-  format(task) {
-    const { maps, reducers, ...partitioning } = formatSummingJob(task)
-    return { maps, key: task.key, reducers, combiner: task.combiner ? 'on' : 'off', ...partitioning }
-  },
+  format: (task) => ({ ...formatJobFields(task), key: task.key }),
   generate: chooseShuffleQuestion,
   solve,
 }
 
-/** A key has only ASCII characters, so it is its own UTF-8 encoding. */
 const hashOf = ({ partitioner }: ShuffleQuestion, key: string) =>
-  partitionHashOf(key, partitioner === 'text' ? 'text' : 'hash')
-
-/** Returns words such as "at or after h but before p". */
-function describeKeyRange(boundaries: readonly string[], reducer: number): string {
-  const [from, before] = [boundaries[reducer - 1], boundaries[reducer]]
-  return [from && `at or after ${from}`, before && `before ${before}`].filter(Boolean).join(' but ')
-}
-
-/** More values would make a key step's headline too long. */
-const MAX_LISTED_VALUES = 6
+  partitionHashOf(encodeUtf8(key), partitioner === 'text' ? 'text' : 'hash')
 
 function solve(task: ShuffleQuestion): SolvedProblem {
   const { key, reducers, combiner, mapOutputs } = task
@@ -89,12 +73,9 @@ function solve(task: ShuffleQuestion): SolvedProblem {
   const isHashed = task.partitioner !== 'firstLetter'
   const rangeReason = task.boundaries
     ? `the key comes ${describeKeyRange(task.boundaries, reducer)}`
-    : `the key starts with ${key[0]}`
+    : `the key starts with ${Array.from(key)[0]}`
   const partition = isHashed ? `${hashOf(task, key)} mod ${reducers} = ${reducer}` : rangeReason
-  const valueList =
-    values.length > MAX_LISTED_VALUES
-      ? `${values.slice(0, 2).join(', ')}, … (${values.length} in all)`
-      : joinItemsWithAnd(values)
+  const valueList = formatValueList(values)
   // A set cannot hold a value twice.
   const hasRepeats = new Set(values).size < values.length
   const reducerKeys = groups.map(([other]) => other)
@@ -144,7 +125,7 @@ function solve(task: ShuffleQuestion): SolvedProblem {
       at: 'submit client>master',
       label: 'Start',
       check: [{ path: 'status', equals: 'running' }],
-      claim: `The job starts ${formatCount(mapOutputs.length, 'map task')}. The next key steps *follow key ${key}* from the map tasks to its reducer.`,
+      claim: `The job starts ${formatCount(mapOutputs.length, 'map task')}. The next steps *follow key ${key}* from the map tasks to its reducer.`,
     },
     {
       at: 'mapsDone()',
@@ -180,6 +161,9 @@ function solve(task: ShuffleQuestion): SolvedProblem {
     scenario: { ...scenario, beats: keySteps },
     partsTitle: `Shuffle of key ${key}`,
     parts,
+    worked: {
+      headline: `Key “${key}” reaches reducer ${reducer} with the ${values.length === 1 ? 'value' : 'values'} ${valueList}, so *its output value is ${output}*. That reducer receives ${formatCount(pairCount, 'pair')} in total.`,
+    },
     draw: (submitted) => drawShuffleFigure(task, submitted && run.last),
   }
 }

@@ -2,19 +2,27 @@ import { formatCount } from '../../engine/text/plural.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import { createNumberInput, type ProblemPart } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import { formatJobFields, jobSystem, readJobWithoutCombiner, requirePairsInEverySplit } from './jobSystem.ts'
 import { describeMapOutputs } from './shuffleFigure.ts'
 import { explainOnlyMatchingMistake } from './shuffleMistakes.ts'
 import { type SummingJob, shuffleKeysOf } from './shuffleTask.ts'
-import { formatSummingJob, parseSummingJob, SUMMING_JOB_FIELDS } from './summingJob.ts'
 import { drawTrafficFigure } from './trafficFigure.ts'
 import { chooseTrafficJob, type ShuffledPair, type ShuffleTraffic, simulateShuffleTraffic } from './trafficRun.ts'
 
+const { combiner: _combiner, ...FIELDS } = jobSystem.fields
+const { combiner: _example, ...EXAMPLE } = jobSystem.example
+
 /** Asks how many pairs the shuffle moves, and how many of them cross the network, with and without a combiner. */
 export const shuffleTrafficProblem: ProblemDefinition<SummingJob> = {
-  fields: SUMMING_JOB_FIELDS,
+  fields: FIELDS,
+  example: EXAMPLE,
+  propose: jobSystem.propose,
   help: 'Each map task has a worker of its own. The reducers run on the same workers, starting with w1.',
-  parse: parseSummingJob,
-  format: formatSummingJob,
+  parse: (fields) => requirePairsInEverySplit(fields, readJobWithoutCombiner(fields)),
+  format(job) {
+    const { combiner: _, ...texts } = formatJobFields({ ...job, combiner: false })
+    return texts
+  },
   generate: chooseTrafficJob,
   solve,
 }
@@ -62,6 +70,7 @@ function solve(job: SummingJob): SolvedProblem {
         scenario: withKeySteps(combined, plain.pairCount),
       })),
     ],
+    worked: { headline: result },
     draw: (submitted) =>
       submitted
         ? drawTrafficFigure(job, plain, `${description} ${result}`, combined)
@@ -128,7 +137,7 @@ function withKeySteps({ scenario, hasCombiner, pairCount, remoteCount, shuffledA
       at: 'submit client>master',
       label: 'Start',
       check: [{ path: 'status', equals: 'running' }],
-      claim: `The job runs *${hasCombiner ? 'with' : 'without'} a combiner*. The next key steps count its pairs.`,
+      claim: `The job runs *${hasCombiner ? 'with' : 'without'} a combiner*. The next steps count its pairs.`,
     },
     {
       at: MAPS_DONE,

@@ -1,9 +1,9 @@
 import { createArray } from '../../engine/text/collections.ts'
 import { narratedMapReduceProtocol } from '../../narration/mapreduce/protocol.ts'
-import { observeReducers, type ShufflePair } from '../../page-models/mapreduce/word-count-exercise/observedReducers.ts'
 import { mapReduceClusterOf } from '../../protocols/mapreduce/cluster.ts'
 import { runScenarioAndObserveSteps } from '../observedRun.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import { observeReducers, type ShufflePair } from './observedReducers.ts'
 import type { SummingJob } from './shuffleTask.ts'
 import { createSummingJobScenario } from './summingJob.ts'
 

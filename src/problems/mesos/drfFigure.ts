@@ -1,12 +1,5 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import {
-  type DrfExercise,
-  type DrfSolution,
-  dominantResourcesOf,
-  getDrfShareOfFramework,
-} from '../../page-models/mesos/drf-exercise/drfRounds.ts'
-import { formatDrfShare } from '../../page-models/mesos/drf-exercise/drfText.ts'
-import {
   formatResourceAmount,
   formatResourcesWithoutBrackets,
   type ResourceKind,
@@ -16,6 +9,8 @@ import {
 } from '../../protocols/mesos/resources.ts'
 import { createFigureTextDrawer, type FigureShape, figureColorOfItem, type ProblemFigure } from '../figure.ts'
 import type { SubmittedProblemAnswers } from '../problem.ts'
+import { type DrfExercise, type DrfSolution, dominantResourcesOf, getDrfShareOfFramework } from './drfRounds.ts'
+import { formatDrfShare } from './drfText.ts'
 
 const WIDTH = 480
 const MARGIN = 12
@@ -89,8 +84,8 @@ function drawEnteredTasks(
 
 const yOfBar = (top: number, index: number) => top + 28 + index * BAR.spacing
 
-/** Draws a bar for each resource below `top`, like Figure 3 of the DRF paper. Problems and exercises share it. */
-export function drawDrfAllocation(exercise: DrfExercise, solution?: DrfSolution, top = 0): ProblemFigure {
+/** Draws a bar for each resource below `top`, like Figure 3 of the DRF paper. */
+function drawDrfAllocation(exercise: DrfExercise, solution: DrfSolution | undefined, top: number): ProblemFigure {
   const kinds = resourceKindsOf(exercise.capacity)
   const bottom = top + kinds.length * BAR.spacing
   const holdings = (solution?.final.shares ?? []).map(

@@ -1,33 +1,6 @@
 import { ScenarioRun } from '../../engine/run/run.ts'
-import { invalidInputResult } from '../../engine/text/parsedInput.ts'
-import { parsePastedTable } from '../../engine/text/pastedTable.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { narratedMesosProtocol } from '../../narration/mesos/protocol.ts'
-import {
-  type DrfNumberField,
-  formatDrfProblemFields,
-  listDrfTableFields,
-  parseDrfFrameworkRows,
-  parseDrfNumber,
-  toDrfExercise,
-} from '../../page-models/mesos/drf-exercise/drfInput.ts'
-import {
-  type DrfExercise,
-  type DrfFramework,
-  type DrfRound,
-  type DrfSolution,
-  dominantResourcesOf,
-  getDrfShareOfFramework,
-  MAX_DRF_ROUNDS,
-  solveDrfExercise,
-} from '../../page-models/mesos/drf-exercise/drfRounds.ts'
-import {
-  createDrfScenario,
-  keyStepNameOfDrfRound,
-  MAX_ROUNDS_WITH_KEY_STEPS,
-} from '../../page-models/mesos/drf-exercise/drfScenario.ts'
-import { formatDrfShare } from '../../page-models/mesos/drf-exercise/drfText.ts'
-import { getDrfTableColumns } from '../../page-models/mesos/drf-exercise/getDrfTableColumns.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import {
   formatResourceAmount,
@@ -35,14 +8,32 @@ import {
   type Resources,
   resourceAmount,
   resourceKindsOf,
+  resourcesEqual,
+  sumResources,
 } from '../../protocols/mesos/resources.ts'
-import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
+import type { ProblemDefinition, ProblemFieldTexts, SolvedProblem } from '../definition.ts'
 import { readProblemScenario } from '../observedRun.ts'
 import type { ProblemPart } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
+import { type ClusterFramework, formatAgents, formatFrameworks, parseAgents, parseFrameworks } from './cluster.ts'
+import { clusterSystem, proposeOnAgents } from './clusterSystem.ts'
 import { drawDrfProblem } from './drfFigure.ts'
+import {
+  type DrfExercise,
+  type DrfRound,
+  type DrfSolution,
+  dominantResourcesOf,
+  getDrfShareOfFramework,
+  MAX_DRF_FRAMEWORKS,
+  MAX_DRF_ROUNDS,
+  solveDrfExercise,
+} from './drfRounds.ts'
+import { createDrfScenario, keyStepNameOfDrfRound, MAX_ROUNDS_WITH_KEY_STEPS } from './drfScenario.ts'
+import { formatDrfShare } from './drfText.ts'
+import { workOutDrfSolution } from './drfWorkedSolution.ts'
+import { type AmountKind, parseAmount } from './typedAmounts.ts'
 
 const formatAmounts = ({ cpus, mem_gb, gpus }: Resources) =>
   joinItemsWithAnd([
@@ -93,19 +84,13 @@ function chooseExercise(random: ProblemRandomGenerator): DrfExercise {
   }
 }
 
-/** Runs the scenario, and returns each framework's dominant resource and number of tasks. */
-function runToFinalAllocation(document: Record<string, unknown>, { capacity, frameworks }: DrfExercise) {
+/** Runs the scenario, and returns the framework of each task that runs at the end. */
+function listOwnersOfTasksInRun(document: Record<string, unknown>): string[] {
   const run = new ScenarioRun(narratedMesosProtocol, readProblemScenario(narratedMesosProtocol, document))
   run.toEnd()
-  const master = leadingMasterState(run.kernel)
-  const tasks = Object.values(master.agents).flatMap((agent) => agent.tasks)
-  return frameworks.map((framework) => ({
-    framework,
-    resource: dominantResourcesOf(framework.demand, capacity)
-      .map((kind) => RESOURCE_LABELS[kind])
-      .join(' and '),
-    tasks: tasks.filter((task) => task.framework === framework.name).length,
-  }))
+  return Object.values(leadingMasterState(run.kernel).agents).flatMap(({ tasks }) =>
+    tasks.map((task) => task.framework),
+  )
 }
 
 /** A round without a key step of its own is shown by the final allocation. */
@@ -115,7 +100,7 @@ function keyStepOfRound(rounds: readonly DrfRound[], index: number): string {
 }
 
 function dominantResourcePart(
-  { name, demand }: DrfFramework,
+  { name, demand }: ClusterFramework,
   expected: string,
   { capacity, frameworks }: DrfExercise,
   { rounds }: DrfSolution,
@@ -147,10 +132,10 @@ function dominantResourcePart(
 }
 
 function taskCountPart(
-  { name, demand, weight }: DrfFramework,
+  { name, demand, weight }: ClusterFramework,
   expected: number,
   exercise: DrfExercise,
-  { rounds, final }: DrfSolution,
+  { rounds, final, isComplete }: DrfSolution,
 ): ProblemPart {
   const { dominant } = getDrfShareOfFramework(final, name)
   const ownRounds = rounds.flatMap(({ picked }, index) => (picked === name ? [index + 1] : []))
@@ -171,7 +156,7 @@ function taskCountPart(
     diagnose(value) {
       if (value === getDrfShareOfFramework(unweighted.final, name).allocations)
         return 'Your answer is the result without weights. Divide each dominant share by the framework’s weight before you compare.'
-      if (value === expected + 1)
+      if (isComplete && value === expected + 1)
         return `Your answer is one task too many. At the end, ${formatAmounts(final.free)} are free, but a task of ${name} needs ${formatAmounts(demand)}.`
       const nextRound = ownRounds[Number(value)]
       return nextRound === undefined
@@ -191,51 +176,63 @@ export const drfAllocationProblem: ProblemDefinition<DrfExercise> = {
     cpus: { label: 'Total CPUs', width: 84 },
     mem_gb: { label: 'Total memory (GB)', width: 124 },
     gpus: { label: 'Total GPUs', width: 84 },
-    frameworks: { label: 'Frameworks (name, demands of one task, optional weight)', width: 400, lines: 3 },
+    frameworks: clusterSystem.fields.frameworks,
   },
-  help: 'Write a framework as “A: 1 CPU, 4 GB”, or as “A: 1 CPU, 4 GB, 1 GPU” if the cluster has GPUs. A weight such as “2x” may follow.',
-  parse(fields) {
-    const read = (name: DrfNumberField) => fields.read(name, (text) => parseDrfNumber(name, text))
-    const capacity = { cpus: read('cpus'), mem_gb: read('mem_gb'), gpus: read('gpus') }
-    const columns = listDrfTableFields(capacity.gpus)
-    return toDrfExercise({
-      ...capacity,
-      frameworks: fields.read('frameworks', (text) => parseFrameworks(text, columns)),
+  help: 'Write a framework as “A: 1 CPU, 4 GB”, or paste a table. GPUs (“1 GPU”) and a weight (“2x”) may follow.',
+  // Stored lectures whose screens name no values show the example of the DRF paper.
+  example: { cpus: '9', mem_gb: '18', gpus: '0', frameworks: clusterSystem.example.frameworks },
+  propose: proposeOnAgents((agents) => {
+    const { cpus, mem_gb, gpus = 0 } = sumResources(agents)
+    return { cpus: `${cpus}`, mem_gb: `${mem_gb}`, gpus: `${gpus}` }
+  }),
+  completeSystem(texts, known): ProblemFieldTexts {
+    const [cpus = 0, mem_gb = 0, gpus = 0] = (['cpus', 'mem_gb', 'gpus'] as const).map((kind) => {
+      const amount = parseAmount(kind, texts[kind] ?? '')
+      return amount.ok ? amount.value : 0
     })
+    const totals = { cpus, mem_gb, ...(gpus > 0 && { gpus }) }
+    const agents = parseAgents(known.agents ?? '')
+    if (agents.ok && resourcesEqual(sumResources(agents.value), totals)) return {}
+    return { agents: formatAgents([{ name: 'S1', ...totals }]) }
   },
-  format: formatDrfProblemFields,
+  parse(fields) {
+    const read = (kind: AmountKind) => fields.read(kind, (text) => parseAmount(kind, text))
+    const [cpus, mem_gb, gpus] = [read('cpus'), read('mem_gb'), read('gpus')]
+    return {
+      capacity: { cpus, mem_gb, ...(gpus > 0 && { gpus }) },
+      frameworks: fields.read('frameworks', (text) => parseFrameworks(text, gpus > 0, MAX_DRF_FRAMEWORKS)),
+    }
+  },
+  format: ({ capacity, frameworks }) => ({ gpus: 0, ...capacity, frameworks: formatFrameworks(frameworks) }),
   generate: chooseExercise,
   solve,
 }
 
-function parseFrameworks(text: string, columns: readonly DrfNumberField[]) {
-  const table = parsePastedTable(text, getDrfTableColumns(columns))
-  if (table === undefined) return invalidInputResult('Enter one framework on each line, such as “A: 1 CPU, 4 GB”.')
-  if (!table.ok) return table
-  const rows = table.value.map((cells) => cells.with(-1, cells.at(-1) || '1').map((cell) => cell ?? ''))
-  return parseDrfFrameworkRows(rows, columns)
-}
-
 function solve(exercise: DrfExercise, seed?: number): SolvedProblem {
   const solution = solveDrfExercise(exercise)
-  if (solution.rounds.length === 0) throw new Error('No task fits, because each task needs more than the cluster has.')
-  if (!solution.isComplete)
-    throw new Error(`More than ${MAX_DRF_ROUNDS} tasks fit. Enter a smaller cluster or larger tasks.`)
   const { capacity, frameworks } = exercise
   const scenario = createDrfScenario(
     exercise,
     solution,
-    seed === undefined ? 'Your DRF exercise' : `DRF practice problem ${seed}`,
+    seed === undefined ? 'Your DRF problem' : `DRF practice problem ${seed}`,
   )
   // Generated problems have no ties and no skipped frameworks, so only typed values need these conventions.
   const conventions =
     seed === undefined
       ? ' A tie goes to the framework with fewer tasks, and then to the first name. A framework whose task does not fit is skipped.'
       : ''
-  const results = runToFinalAllocation(scenario, exercise)
+  // If more tasks fit, the run may go on for a few rounds after the last round that the problem asks about.
+  const owners = solution.isComplete ? listOwnersOfTasksInRun(scenario) : solution.rounds.map(({ picked }) => picked)
+  const results = frameworks.map((framework) => ({
+    framework,
+    resource: dominantResourcesOf(framework.demand, capacity)
+      .map((kind) => RESOURCE_LABELS[kind])
+      .join(' and '),
+    tasks: owners.filter((name) => name === framework.name).length,
+  }))
   const isWeighted = frameworks.some(({ weight }) => weight !== 1)
   const hint = `In each round, the framework with the lowest dominant share launches one task.${isWeighted ? ' Each share is first divided by the framework’s weight.' : ''}`
-  const rules = `Every framework has more tasks than fit. ${hint}${conventions} The allocation ends when no task fits.`
+  const rules = `Every framework has more tasks than fit. ${hint}${conventions} The allocation ends ${solution.isComplete ? 'when no task fits' : `after ${MAX_DRF_ROUNDS} rounds`}.`
   const demands = frameworks.map(
     ({ name, demand, weight }) =>
       `Framework ${name}${isWeighted ? ` has weight ${weight} and` : ''} needs ${formatAmounts(demand)} per task.`,
@@ -254,6 +251,7 @@ function solve(exercise: DrfExercise, seed?: number): SolvedProblem {
       ...results.map(({ framework, resource }) => dominantResourcePart(framework, resource, exercise, solution)),
       ...results.map(({ framework, tasks }) => taskCountPart(framework, tasks, exercise, solution)),
     ],
+    worked: workOutDrfSolution(exercise, solution),
     draw: (submitted, draft) =>
       drawDrfProblem(
         exercise,

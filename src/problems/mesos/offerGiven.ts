@@ -2,9 +2,10 @@ import { distinctItems } from '../../engine/text/collections.ts'
 import { quoteUserInput } from '../../engine/text/parsedInput.ts'
 import { parsePastedInteger } from '../../engine/text/pastedList.ts'
 import { formatResourcesWithoutBrackets, type ResourcesOnAgent } from '../../protocols/mesos/resources.ts'
-import type { ProblemFieldReader } from '../definition.ts'
+import type { ProblemFieldReader, ProblemFieldTexts } from '../definition.ts'
 import { readProblemFieldText, refuseRepeatedName } from '../namedRows.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
+import type { ClusterAgent } from './cluster.ts'
 
 /** The tasks that a reply launches. A reply without tasks declines the offer. */
 export type PlannedReply = readonly ResourcesOnAgent[]
@@ -38,6 +39,20 @@ export function formatOfferGiven({ offer, replies, sent }: OfferGiven) {
     replies: replies.map(formatReply).join('\n'),
     sent: formatReply(sent),
   }
+}
+
+/** Offers the cluster's agents, if the offer's syntax can express them. One reply fits exactly, and one is too large. */
+export function proposeOfferOfAgents(agents: readonly ClusterAgent[]): ProblemFieldTexts {
+  const isExpressible = (amount: number) => Number.isInteger(amount) && amount < AMOUNT_RANGE.max
+  const offer = agents.slice(0, MAX_ITEMS).map(({ name, cpus, mem_gb }) => ({ agent: name, cpus, mem_gb }))
+  const [first] = offer
+  if (
+    !first ||
+    !offer.every(({ agent, cpus, mem_gb }) => /^S\d{1,2}$/.test(agent) && [cpus, mem_gb].every(isExpressible))
+  )
+    return {}
+  const replies = [[first], [{ ...first, cpus: first.cpus + 1 }], []]
+  return formatOfferGiven({ offer, replies, sent: [{ ...first, cpus: 1, mem_gb: 1 }] })
 }
 
 export function readOfferGiven(fields: ProblemFieldReader): OfferGiven {

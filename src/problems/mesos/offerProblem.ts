@@ -11,6 +11,7 @@ import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import { createKnownMistakeExplainer, createNumberInput, type ProblemPart } from '../problem.ts'
 import { joinItemsWithAnd } from '../problemText.ts'
 import { drawNodeStateTable } from '../stateTable.ts'
+import { proposeOnAgents } from './clusterSystem.ts'
 import {
   compareAgentNames,
   formatOfferGiven,
@@ -18,6 +19,7 @@ import {
   listBusyAgents,
   type OfferGiven,
   type PlannedReply,
+  proposeOfferOfAgents,
   readOfferGiven,
 } from './offerGiven.ts'
 import { simulateOfferReplies } from './offerRun.ts'
@@ -34,6 +36,7 @@ export const offerRepliesProblem: ProblemDefinition<OfferGiven> = {
     sent: { label: 'Reply that is sent', width: 220, refersTo: 'offer' },
   },
   help: 'Write an agent or a task as “S1: 2 CPUs, 4 GB”. A reply is “decline”, or its tasks joined by “+”.',
+  propose: proposeOnAgents(proposeOfferOfAgents),
   parse: readOfferGiven,
   format: formatOfferGiven,
   generate: generateOfferGiven,
@@ -134,6 +137,9 @@ function solve(given: OfferGiven): SolvedProblem {
     },
     partsTitle: 'Replies of framework A',
     parts,
+    worked: {
+      headline: `The master allows *${verdicts.filter(({ isAllowed }) => isAllowed).length} of ${formatCount(verdicts.length, 'reply', 'replies')}*. After the reply that is sent, it can offer *${formatCount(nextCpus, 'CPU')}* to framework B.`,
+    },
     draw: (submitted) =>
       drawNodeStateTable({
         headings: ['CPUs', 'Memory'],

@@ -1,31 +1,23 @@
 import { formatCount } from '../../engine/text/plural.ts'
 import { countToleratedReplicaFailures, probabilityOfNoQuorum } from '../../experiments/quorum/voting.ts'
-import { parseFailureProbability } from '../../page-models/quorum/exercise/exerciseState.ts'
-import type { ExerciseDefinition } from '../definition.ts'
+import type { ExerciseDefinition, SolvedProblem } from '../definition.ts'
 import { createNumberInput, expectPercentage, type ProblemPart } from '../problem.ts'
 import { FAILURE_COUNT } from '../quantity.ts'
 import { simulateCrashesUntilNoQuorum } from './exerciseRuns.ts'
-import {
-  describeTypedQuorumSystem,
-  QUORUM_SIZE_FIELDS,
-  QUORUM_VOTES_FIELD,
-  readQuorumSizeFields,
-  type TypedQuorumSystem,
-} from './quorumFields.ts'
-import { drawReplicaRows } from './replicaRows.ts'
+import { formatAvailabilityPercent, formatProbabilityAsPercent, parseFailureProbability } from './probabilityText.ts'
+import { describeQuorumSizes, type QuorumSystem, quorumSystem } from './quorumSystem.ts'
+import { drawReplicaVotes } from './replicaRows.ts'
+import type { QuorumWorkedTables } from './workedTables.ts'
 
 const HINT = 'A request blocks if the live replicas together have fewer votes than its quorum.'
 
 /** Asks how many failures reads and writes tolerate. If each replica is down with probability `p`, also how often they block. */
-export const quorumAvailabilityExercise: ExerciseDefinition<TypedQuorumSystem & { readonly p: number | undefined }> = {
-  fields: {
-    ...QUORUM_SIZE_FIELDS,
-    votes: QUORUM_VOTES_FIELD,
-    p: { label: 'Failure probability (optional)', width: 200 },
-  },
-  example: { n: '5', w: '4', r: '2', votes: '', p: '0.1' },
+export const quorumAvailabilityExercise: ExerciseDefinition<QuorumSystem & { readonly p: number | undefined }> = {
+  fields: { ...quorumSystem.fields, p: { label: 'Failure probability', width: 140, fallback: '' } },
+  help: `${quorumSystem.help} The failure probability is optional too.`,
+  propose: (typed) => ({ ...quorumSystem.propose(typed), p: '0.02' }),
   parse: (fields) => ({
-    ...readQuorumSizeFields(fields),
+    ...quorumSystem.parse(fields),
     p: fields.texts.p?.trim() ? fields.read('p', parseFailureProbability) : undefined,
   }),
   solve(given) {
@@ -56,12 +48,11 @@ export const quorumAvailabilityExercise: ExerciseDefinition<TypedQuorumSystem & 
       explanation: `R + W must exceed the total of ${formatCount(totalVotes, 'vote')}, so that every read overlaps every write.`,
     }
     const parts = [overlapPart, ...createParts('read', 'get', r), ...createParts('write', 'put', w)]
-    const headline = `With ${describeTypedQuorumSystem(given)}, how available are reads and writes?`
+    const headline = `With ${describeQuorumSizes(given)}, how available are reads and writes?`
     const rules =
       p === undefined
         ? HINT
         : `${HINT} Each replica is down with probability p = ${p}, independently of the others. Round to 3 significant digits.`
-    const cells = voteCounts.map((count) => ({ text: String(count), tone: 'ink' }) as const)
     return {
       headline,
       rules,
@@ -72,7 +63,24 @@ export const quorumAvailabilityExercise: ExerciseDefinition<TypedQuorumSystem & 
       scenario,
       partsTitle: 'Quorums and failures',
       parts,
-      draw: () => drawReplicaRows(nodes, `The votes are ${voteCounts.join(', ')}.`, [{ title: 'Votes', cells }]),
+      worked: p === undefined ? workOutToleratedFailures(given) : workOutAvailability(given, p),
+      draw: () => drawReplicaVotes(nodes, voteCounts),
     }
   },
+}
+
+function workOutToleratedFailures({ voteCounts, w, r }: QuorumSystem): SolvedProblem['worked'] {
+  const format = (need: number) => formatCount(countToleratedReplicaFailures(voteCounts, need), 'failure')
+  return { headline: `Reads always tolerate *${format(r)}*, and writes always tolerate *${format(w)}*.` }
+}
+
+function workOutAvailability(system: QuorumSystem, p: number): SolvedProblem['worked'] {
+  const { voteCounts, w, r } = system
+  const [reads, writes] = [probabilityOfNoQuorum(voteCounts, r, p), probabilityOfNoQuorum(voteCounts, w, p)]
+  return {
+    headline: `If each replica is down ${formatProbabilityAsPercent(p)} of the time, *${formatProbabilityAsPercent(reads)}* of reads and *${formatProbabilityAsPercent(writes)}* of writes block. Reads are ${formatAvailabilityPercent(reads)} available, and writes ${formatAvailabilityPercent(writes)}.`,
+    results: { blockedReads_percent: 100 * reads, blockedWrites_percent: 100 * writes, w, r },
+    tables: { kind: 'availability', system, p } satisfies QuorumWorkedTables,
+    hidesFigure: true,
+  }
 }

@@ -12,16 +12,13 @@ import {
   type RequiredQuorumOverlaps,
   worstCaseReplicaFailureOrder,
 } from '../../experiments/quorum/voting.ts'
-import type { QuorumExerciseSystem } from '../../page-models/quorum/exercise/exerciseState.ts'
+import type { QuorumSystem } from './quorumSystem.ts'
 
 /**
  * Tries the worst case for the chosen W and R: a write reaches only a write quorum, and a read prefers the other
  * replicas. If the rule also requires W > N/2, a second write then tries to succeed on those other replicas alone.
  */
-export function simulateWorstCaseQuorumOverlap(
-  system: QuorumExerciseSystem,
-  rule: RequiredQuorumOverlaps,
-): QuorumScriptResult {
+export function simulateWorstCaseQuorumOverlap(system: QuorumSystem, rule: RequiredQuorumOverlaps): QuorumScriptResult {
   const { nodes, voteCounts, w, r } = system
   const writeQuorum = findQuorumWithFewestVotes(voteCounts, w).map((i) => nodes[i] as string)
   const others = withoutItems(nodes, writeQuorum)
@@ -44,7 +41,7 @@ export function simulateWorstCaseQuorumOverlap(
  * Crashes one replica after another. Tries a write just before and just after the write quorum is lost, and does the
  * same for reads.
  */
-export function simulateCrashesUntilNoQuorum(system: QuorumExerciseSystem): QuorumScriptResult {
+export function simulateCrashesUntilNoQuorum(system: QuorumSystem): QuorumScriptResult {
   const { nodes, voteCounts, w, r } = system
   const order = worstCaseReplicaFailureOrder(voteCounts).map((i) => nodes[i] as string)
   const writeLimit = countToleratedReplicaFailures(voteCounts, w)

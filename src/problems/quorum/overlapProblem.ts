@@ -10,7 +10,7 @@ import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart } from '../problem.ts'
 import { createKnownMistakeExplainer, createNumberInput } from '../problem.ts'
 import { FAILURE_COUNT, REPLICA_COUNT } from '../quantity.ts'
-import { QUORUM_SIZE_FIELDS, readQuorumSizeFields } from './quorumFields.ts'
+import { quorumSystem } from './quorumSystem.ts'
 import { drawReplicaRows } from './replicaRows.ts'
 
 interface Sizes {
@@ -34,9 +34,14 @@ type Evidence = readonly [
  * Asks which guarantees follow from N, W and R. The answers come from a run that tries the worst case of each question.
  */
 export const quorumOverlapProblem: ProblemDefinition<Sizes> = {
-  fields: QUORUM_SIZE_FIELDS,
-  parse: readQuorumSizeFields,
-  format: (sizes) => ({ ...sizes }),
+  fields: quorumSystem.fields,
+  propose: quorumSystem.propose,
+  parse(fields) {
+    const { votes, n, w, r } = quorumSystem.parse(fields)
+    if (votes) fields.refuse('votes', 'This question counts replicas. Remove the votes, or choose another question.')
+    return { n, w, r }
+  },
+  format: ({ n, w, r }) => ({ n, votes: '', w, r }),
   generate(random) {
     const n = random.integer(6, 10)
     const w = random.integer(3, n - 2)
@@ -70,6 +75,10 @@ function solve({ n, w, r }: Sizes): SolvedProblem {
       members.includes(name) ? ({ text: letter, tone: isShared(name) ? 'changed' : 'ink' } as const) : undefined,
     )
   const isShared = (name: string) => write.repliedBy.includes(name) && read.repliedBy.includes(name)
+  const overlap =
+    sharedReplicas === 0
+      ? 'A read quorum and a write quorum *need not overlap*'
+      : `A read quorum and a write quorum share at least *${formatCount(Number(sharedReplicas), 'replica')}*`
   return {
     headline: `A key has N = ${n} replicas, with W = ${w} and R = ${r}. What do these quorum sizes guarantee?`,
     rules,
@@ -81,6 +90,9 @@ function solve({ n, w, r }: Sizes): SolvedProblem {
       .scenario,
     partsTitle: 'Guarantees',
     parts,
+    worked: {
+      headline: `${overlap}, and writes tolerate *${formatCount(Number(toleratedFailures), 'failure')}*.`,
+    },
     draw: (submitted) =>
       submitted === undefined
         ? drawReplicaRows(nodes, `${n} replicas, named N1 to N${n}.`, [

@@ -15,6 +15,11 @@ const HEADER_HEIGHT = 34
 const ROW_HEIGHT = 72
 const RADIUS = 16
 
+export function drawReplicaVotes(nodes: readonly string[], voteCounts: readonly number[]): ProblemFigure {
+  const cells = voteCounts.map((count) => ({ text: String(count), tone: 'ink' }) as const)
+  return drawReplicaRows(nodes, `The votes are ${voteCounts.join(', ')}.`, [{ title: 'Votes', cells }])
+}
+
 /** Draws a column for each replica and a row for each request. */
 export function drawReplicaRows(
   nodes: readonly string[],

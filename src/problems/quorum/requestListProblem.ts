@@ -1,15 +1,17 @@
 import { distinctItems } from '../../engine/text/collections.ts'
+import { formatCount } from '../../engine/text/plural.ts'
 import {
   type QuorumRequestOutcome,
   type QuorumScriptStep,
   runQuorumScript,
 } from '../../experiments/quorum/requestRun.ts'
 import type { SolvedProblem } from '../definition.ts'
-import { describeTypedQuorumSystem, type TypedQuorumSystem } from './quorumFields.ts'
+import { describeQuorumSizes, type QuorumSystem } from './quorumSystem.ts'
 import { drawReplicaRows } from './replicaRows.ts'
+import type { QuorumWorkedTables } from './workedTables.ts'
 
 /** The user's own list of requests, crashes and partitions. */
-export interface QuorumRequestListQuestion extends TypedQuorumSystem {
+export interface QuorumRequestListQuestion extends QuorumSystem {
   readonly text: string
   readonly steps: readonly QuorumScriptStep[]
 }
@@ -51,7 +53,7 @@ export function solveQuorumRequestList(question: QuorumRequestListQuestion): Sol
       isUp ? ({ text: value ?? '–', tone: repliedBy.includes(name) ? 'changed' : 'ink' } as const) : undefined,
     ),
   }))
-  const headline = `With ${describeTypedQuorumSystem(question)}, what is the result of each request?`
+  const headline = `With ${describeQuorumSizes(question)}, what is the result of each request?`
   return {
     headline,
     rules: RULES,
@@ -62,6 +64,7 @@ export function solveQuorumRequestList(question: QuorumRequestListQuestion): Sol
     scenario,
     partsTitle: 'Results of the requests',
     parts,
+    worked: workOutRequests(question, outcomes),
     draw: (submitted) =>
       drawReplicaRows(
         nodes,
@@ -70,5 +73,17 @@ export function solveQuorumRequestList(question: QuorumRequestListQuestion): Sol
           ? rows
           : [{ title: 'At the start, no replica has a value.', cells: nodes.map(() => ({ text: '–', tone: 'ink' })) }],
       ),
+  }
+}
+
+function workOutRequests(system: QuorumSystem, outcomes: readonly QuorumRequestOutcome[]): SolvedProblem['worked'] {
+  const ok = outcomes.filter(({ isOk }) => isOk).length
+  const stale = outcomes.filter(({ isStale }) => isStale).length
+  const staleText = stale === 0 ? 'no read is stale' : `*${formatCount(stale, 'read is', 'reads are')} stale*`
+  return {
+    headline: `*${ok} of ${formatCount(outcomes.length, 'request')}* ${ok === 1 ? 'reaches' : 'reach'} a quorum, and ${staleText}.`,
+    results: { successfulRequests: ok, staleReads: stale },
+    tables: { kind: 'requests', system, outcomes } satisfies QuorumWorkedTables,
+    hidesFigure: true,
   }
 }

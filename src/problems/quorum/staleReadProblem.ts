@@ -4,13 +4,13 @@ import {
   type QuorumRequestOutcome,
   runQuorumScript,
 } from '../../experiments/quorum/requestRun.ts'
-import { parseQuorumRequestList, QUORUM_REQUEST_SYNTAX } from '../../page-models/quorum/exercise/requestList.ts'
 import type { ProblemDefinition, SolvedProblem } from '../definition.ts'
 import type { ProblemPart, SubmittedProblemAnswers } from '../problem.ts'
 import { createNumberInput } from '../problem.ts'
 import type { ProblemRandomGenerator } from '../problemRandom.ts'
-import { QUORUM_SIZE_FIELDS, QUORUM_VOTES_FIELD, readQuorumSizeFields } from './quorumFields.ts'
+import { quorumSystem } from './quorumSystem.ts'
 import { drawReplicaRows, type ReplicaFigureRow } from './replicaRows.ts'
+import { MAX_QUORUM_REQUEST_LINES, parseQuorumRequestList, QUORUM_REQUEST_SYNTAX } from './requestList.ts'
 import { type QuorumRequestListQuestion, solveQuorumRequestList, summarizeQuorumReads } from './requestListProblem.ts'
 
 const RULES =
@@ -41,10 +41,20 @@ function chooseInstance(random: ProblemRandomGenerator): StaleReadInstance {
 }
 
 export const quorumStaleReadProblem: ProblemDefinition<StaleReadInstance | QuorumRequestListQuestion> = {
-  fields: { ...QUORUM_SIZE_FIELDS, votes: QUORUM_VOTES_FIELD, requests: { label: 'Requests', width: 280, lines: 7 } },
+  fields: {
+    ...quorumSystem.fields,
+    requests: { label: `Requests (up to ${MAX_QUORUM_REQUEST_LINES} lines)`, width: 280, lines: 6 },
+  },
   help: QUORUM_REQUEST_SYNTAX,
+  propose(typed) {
+    const texts = quorumSystem.propose(typed)
+    // Stored lectures whose screens name no requests show this list, with replica N3.
+    const replica = `N${Math.min(3, Number(texts.n))}`
+    const requests = `crash ${replica}\nput v1 ALL\nput v2 QUORUM\nrecover ${replica}\nget ONE from ${replica}\nget QUORUM`
+    return { ...texts, requests }
+  },
   parse(fields) {
-    const sizes = readQuorumSizeFields(fields)
+    const sizes = quorumSystem.parse(fields)
     const steps = fields.read('requests', (text) => parseQuorumRequestList(text, sizes))
     return { ...sizes, steps, text: fields.texts.requests ?? '' }
   },

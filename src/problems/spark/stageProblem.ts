@@ -51,7 +51,7 @@ function solve(given: StageProgram, seed?: number): SolvedProblem {
   }
   const run = runScenarioAndObserveSteps(getLoadedProtocol('spark'), scenario, observeDriver)
   const { stages, tasks, hasFailed } = run.last
-  if (hasFailed) throw new Error('A task of this program fails. Run the program in the Spark lab to see the error.')
+  if (hasFailed) throw new Error('A task of this program fails. Run the program in the Spark editor to see the error.')
   if (tasks.length === 0) throw new Error('The program runs no task. End it with an action, such as collect().')
   if (run.last.rdds.length > MAX_RDDS) throw new Error(`The program creates more than ${MAX_RDDS} RDDs.`)
   // The student enters an RDD as its number, so the RDDs of any program get numbered names.

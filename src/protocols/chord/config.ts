@@ -8,6 +8,7 @@ import {
   unionSchemaWithOptionSelector,
   withDescription,
 } from '../../engine/scenario/schemaHelpers.ts'
+import { dhtNotationSchema } from '../dht/notation.ts'
 import {
   addNamesFieldToActionSchemas,
   crashRandomNodesActionSchema,
@@ -95,6 +96,7 @@ export const chordConfigSchema = strictObjectSchema({
   ),
   keys: optionalField('The keys that the ring stores at the start.', dhtKeysSchema, {}),
   names: nodeAndKeyNamesSchema,
+  notation: dhtNotationSchema,
   state: optionalField(
     'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
     v.record(numericKeyStringSchema, nodeState),

@@ -57,5 +57,5 @@ export function errorIfTooManyBlocksForBrowser(actions: readonly Action[], block
   const blocks = sumOverItems(sizes, (bytes) => Math.ceil(bytes / blockBytes))
   if (blocks <= LARGE_FILE_LIMITS.blocksOnPage) return undefined
   const [found, limit] = [blocks, LARGE_FILE_LIMITS.blocksOnPage].map(formatWithSeparators)
-  return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS page “Enter your own exercise”, or the command-line tool.`
+  return `The run would write ${found} blocks, but the page can show at most ${limit}. Use larger blocks, the HDFS problem with your own values, or the command-line tool.`
 }

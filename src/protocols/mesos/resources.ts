@@ -36,6 +36,9 @@ export const RESOURCE_LABELS: Readonly<Record<ResourceKind, string>> = {
 
 export const NO_RESOURCES: Resources = { cpus: 0, mem_gb: 0 }
 
+/** The size of the first task that the user adds to a framework. */
+export const DEFAULT_TASK_SIZE: Resources = { cpus: 2, mem_gb: 2 }
+
 export const roundToThousandths = (amount: number) => Math.round(amount * 1000) / 1000
 
 export const resourceAmount = (resources: Partial<Resources>, kind: ResourceKind): number => resources[kind] ?? 0

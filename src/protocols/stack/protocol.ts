@@ -104,7 +104,7 @@ export const combinedSystemsProtocol: LabProtocol<
       allows: (action) => action.do !== 'crash',
       classifyTimer: (timer) => (['mapped', 'worked'].includes(String(fieldsOf(timer).kind)) ? 'work' : 'periodic'),
       rules: [
-        'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer in its own lab.',
+        'The model checker does not try timeouts or additional crashes here. To check those cases, open each layer on its own page.',
       ],
     }),
   },

@@ -1,21 +1,16 @@
 import type { Glossary } from './terms.ts'
 
 export const clusterscopeGlossaryTerms: Glossary = {
-  lab: 'The part of Clusterscope that simulates one system, such as Chord or Mesos.',
   scenario:
     'The input of a simulation: an initial configuration, network settings, a random seed and a list of actions.',
-  run: 'The sequence of steps that results from a scenario. The same scenario always gives the same run.',
+  run: 'The sequence of steps that results from a scenario. The same scenario always gives the same run. A change, such as a dropped message, starts another run.',
   step: 'One event of a run, such as the arrival of a message, a timer that fires or a crash.',
-  'key step':
-    'A step at which a lecture stops, with a headline that explains it. In scenario files, key steps are called “beats”.',
   'background event':
     'A routine step that changes nothing important, such as a regular heartbeat. It is skipped when you step through a run.',
   seed: 'The number that determines all random choices in a run.',
   fingerprint: 'A hash of all steps of a run. Two runs with the same fingerprint behaved identically.',
   milestone: 'An important step that is labeled on the timeline, such as the step in which a node crashes.',
   frame: 'The state of all nodes and messages after one step.',
-  branch:
-    'A variant of a run that starts when you change something, such as dropping a message. The original run is kept.',
   listing: 'The pseudocode of a protocol, shown beside the figure.',
   'protocol role': 'The code that one kind of node runs, such as a client, a replica or a master.',
   challenge: 'A scenario with a goal that you must reach in as few moves as possible.',

@@ -43,7 +43,7 @@ async function load(url: URL): Promise<ScenarioLoadResult> {
     if (!parsed.ok) return failure(...formatErrorLines(parsed.errors))
     return await prepareScenarioInBrowser(parsed.scenario, { isBuiltIn: true })
   } catch {
-    return failure('Could not load the lab for this scenario.', 'Check your connection, then try again.')
+    return failure('Could not load the topic for this scenario.', 'Check your connection, then try again.')
   }
 }
 

@@ -2,7 +2,7 @@ import type { LectureStop } from '../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import { messageNameOfAction } from '../../engine/run/commonActions.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { serializeRunParameters } from '../../narration/story/editDescription.ts'
+import { serializeNotation, serializeRunParameters } from '../../narration/story/editDescription.ts'
 import { getOrCompute } from '../../protocols/collections.ts'
 import type { SessionSnapshot } from '../session/openRun.ts'
 
@@ -66,6 +66,6 @@ function serializeRun(scenario: Scenario): string {
         )
         .sort(([a], [b]) => a.localeCompare(b)),
     )
-    return JSON.stringify([scenario.lab, serializeRunParameters(scenario), actions])
+    return JSON.stringify([scenario.lab, serializeRunParameters(scenario), serializeNotation(scenario), actions])
   })
 }

@@ -15,7 +15,9 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
   // blank scenario or a quiz, in which the user must act.
   if (!hasKeySteps(opened) || isOwnSystem(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
-  return length > KEY_STEPS_MODE_THRESHOLD_STEPS || scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
+  return length > KEY_STEPS_MODE_THRESHOLD_STEPS ||
+    scenario.own_lesson !== undefined ||
+    scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
     ? 'keySteps'
     : 'events'
 }

@@ -121,7 +121,7 @@ export class BranchTree {
   extend(id: BranchId, actions: readonly ScenarioAction[]): BranchTree {
     const before = this.branch(id)
     if (before.origin === undefined)
-      throw new RangeError('Cannot add actions to the original run (the first branch). Edit the scenario instead.')
+      throw new RangeError('Cannot add actions to the original run. Edit the scenario instead.')
     const extended: Branch = {
       ...before,
       origin: { ...before.origin, later: [...(before.origin.later ?? []), ...actions] },
@@ -133,7 +133,7 @@ export class BranchTree {
 
   branch(id: BranchId): Branch {
     const branch = this.branches[id]
-    if (branch === undefined) throw new RangeError(`There is no branch ${id}`)
+    if (branch === undefined) throw new RangeError(`There is no run with the ID ${id}`)
     return branch
   }
 

@@ -13,7 +13,7 @@ const NOTICES = {
   later: ['Your later actions were removed', 'You changed the system at an earlier step.'],
   allOfUser: ['Your actions were removed', 'The changed scenario runs without them.'],
   someOfUser: ['Some of your actions were removed', 'The changed scenario runs without them.'],
-  otherBranches: ['Your other branches were removed', 'A change keeps only the branch that is on screen.'],
+  otherBranches: ['Your other runs were removed', 'A change keeps only the current run.'],
   byHand: ['Your actions on messages (such as drops) were removed', NEVER_SENT],
   allOfScript: ['The scenario’s actions on messages (such as drops) were removed', NEVER_SENT],
   someOfScript: ['Some of the scenario’s actions on messages (such as drops) were removed', NEVER_SENT],

@@ -14,11 +14,13 @@ import {
 } from '../../engine/scenario/scenario.ts'
 import { findById, maxOverItems, withoutItem, withoutItems } from '../../engine/text/collections.ts'
 import { fillInSubjectsOfScenario } from '../../loading/fillInSubjects.ts'
+import { notationOf } from '../../narration/notationOf.ts'
 import type { AnyProtocol } from '../../narration/registry.ts'
 import { scenarioFormats } from '../../narration/registry.ts'
 import {
   areSameKeySteps,
   producesSameRun,
+  serializeNotation,
   serializeRunParameters,
   withTitleDescribingEdits,
 } from '../../narration/story/editDescription.ts'
@@ -274,7 +276,19 @@ export function applyScenarioEdit(
   const original = getCachedBuiltInScenario(basedOn)
   if (original === undefined) return succeed(scenario, undefined, leftOut)
   // If all values match the original again, restore the original with its title and summary.
-  if (producesSameRun(scenario, original)) return succeed(original, basedOn, ofUser)
+  if (producesSameRun(scenario, original))
+    return serializeNotation(scenario) === serializeNotation(original)
+      ? succeed(original, basedOn, ofUser)
+      : succeed(
+          {
+            ...original,
+            title: notationOf(protocol, scenario).write(original.title),
+            config: scenario.config,
+            basedOn,
+          },
+          undefined,
+          ofUser,
+        )
   if (isBuildScenarioName(basedOn)) return succeed({ ...scenario, summary: '' }, undefined, leftOut)
   return succeed(withTitleDescribingEdits(protocol, scenario, original), undefined, leftOut)
 }

@@ -25,23 +25,22 @@ export function areBranchesWithinSizeLimits(scenario: Scenario, branches: readon
 
 /** Parses the branch origins in a link. Returns an error message if they are malformed. */
 export function parseBranchDefinitionsInLink(found: unknown): readonly BranchDefinition[] | string {
-  if (!Array.isArray(found)) return 'The link is damaged: its list of branches (alternative runs) cannot be read.'
-  if (found.length > MAX_BRANCHES)
-    return `The link has ${found.length} branches (alternative runs), but the limit is ${MAX_BRANCHES}.`
+  if (!Array.isArray(found)) return 'The link is damaged: its list of runs cannot be read.'
+  if (found.length > MAX_BRANCHES) return `The link has ${found.length} runs, but the limit is ${MAX_BRANCHES}.`
   const origins: BranchDefinition[] = []
   for (const [i, entry] of found.entries()) {
     const { parent, action, later = [], way, scriptLength, ...rest } = readBranchOfLink(entry)
-    if (!isIntegerUpTo(parent, i)) return `The link is damaged: branch ${i + 1} does not start from an earlier branch.`
-    if (!hasStep(action)) return `The link is damaged: it does not say at which step branch ${i + 1} starts.`
+    if (!isIntegerUpTo(parent, i)) return `The link is damaged: run ${i + 1} does not start from an earlier run.`
+    if (!hasStep(action)) return `The link is damaged: it does not say at which step run ${i + 1} starts.`
     if (!Array.isArray(later) || later.length > MAX_BRANCHES || !later.every(hasStep)) {
-      return `The link is damaged: the actions of branch ${i + 1} cannot be read.`
+      return `The link is damaged: the actions of run ${i + 1} cannot be read.`
     }
     if (way !== undefined && !isCounterexample(way))
-      return `The link is damaged: the counterexample in branch ${i + 1} cannot be read.`
+      return `The link is damaged: the counterexample in run ${i + 1} cannot be read.`
     if (scriptLength !== undefined && !isIntegerUpTo(scriptLength, MAX_FORK_STEP))
-      return `The link is damaged: the actions of branch ${i + 1} cannot be read.`
+      return `The link is damaged: the actions of run ${i + 1} cannot be read.`
     if (!isEmptyRecord(rest))
-      return `The link is damaged: branch ${i + 1} contains data that Clusterscope does not recognize.`
+      return `The link is damaged: run ${i + 1} contains data that Clusterscope does not recognize.`
     origins.push({
       parent,
       action,

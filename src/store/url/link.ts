@@ -185,7 +185,7 @@ function parseRunPath(path: string): ParsedLink {
   if (before !== '' || path.includes('//') || rest.length > 0)
     reject('invalid', 'The link does not point to a page of Clusterscope.')
   if (!lab) return EMPTY_LINK
-  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab)) reject('invalid', 'The lab name in the link is invalid.')
+  if (!/^[a-z][a-z0-9-]{0,39}$/.test(lab)) reject('invalid', 'The topic in the link is invalid.')
   if (!name) return { ...EMPTY_LINK, lab }
   const { scenario, version } = readScenario(lab, name)
   if (step && !/^\d{1,9}$/.test(step)) reject('invalid', 'The step in the link is not a number.')
@@ -203,7 +203,7 @@ function readScenario(lab: string, name: string): { scenario: LinkedScenario; ve
   }
   const { scenario, v } = readPacked(packed, 'scenario', ['scenario'])
   if (isObject(scenario) && typeof scenario.lab === 'string' && scenario.lab !== lab)
-    reject('invalid', `The link is for the lab “${lab}”, but its scenario belongs to another lab.`)
+    reject('invalid', `The link is for the topic “${lab}”, but its scenario belongs to another topic.`)
   const checked = readScenarioDocument(withSpeakerNotesOfTab(scenario))
   if (!checked.ok) {
     if (checked.errors.some(({ code }) => code === 'newerVersion')) reject('newer')
@@ -220,7 +220,7 @@ function readBranches(packed: string): Pick<ParsedLink, 'branches' | 'branch' | 
   const origins = parseBranchDefinitionsInLink(branches)
   if (typeof origins === 'string') reject('invalid', origins)
   if (!isIntegerUpTo(current, origins.length))
-    reject('invalid', 'The link points to a branch (an alternative run), but that branch is missing from the link.')
+    reject('invalid', 'The link points to a run, but that run is missing from the link.')
   return {
     branches: origins,
     branch: current,

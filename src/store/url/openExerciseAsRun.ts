@@ -7,12 +7,12 @@ import { linkToScenario } from './linkToScenario.ts'
 import { type RunOrigin, rememberPageThatOpenedRun } from './runOrigin.ts'
 
 /** The contents of a scenario file. It is validated like a file, so it may omit the fields that have defaults. */
-export type UnvalidatedExerciseScenario = { readonly lab: string } | Readonly<Record<string, unknown>>
+type UnvalidatedExerciseScenario = { readonly lab: string } | Readonly<Record<string, unknown>>
 
-/** Opens an exercise, or an event of a live system, as the user's own scenario. */
+/** Opens a problem, a lesson on the user's system, or an event of a live system as the user's own scenario. */
 export async function openExerciseAsRun(
   createScenario: () => UnvalidatedExerciseScenario,
-  origin: RunOrigin['kind'] = 'exercise',
+  origin: RunOrigin['kind'] | 'lesson' = 'problem',
 ): Promise<void> {
   const noun = origin === 'live' ? 'event' : origin
   const errorTitle = `Could not open this ${noun} as a run`
@@ -23,7 +23,7 @@ export async function openExerciseAsRun(
     if (!checked.ok) return void showErrorNotice(errorTitle, formatErrorLines(checked.errors))
     const link = linkToScenario(checked.scenario)
     if (link === undefined) return void showErrorNotice(errorTitle, [`The ${noun} is too large for a link.`])
-    rememberPageThatOpenedRun(origin, checked.scenario)
+    if (origin !== 'lesson') rememberPageThatOpenedRun(origin, checked.scenario)
     // A link without a step number opens the run at its first key step.
     location.hash = link.replace(/\/0$/, '')
   } catch (error) {

@@ -45,7 +45,7 @@ export async function resolveLink(
   builtIn: string | undefined,
 ): Promise<ResolvedLinkTarget | LinkError> {
   if (!areBranchesWithinSizeLimits(scenario, link.branches)) {
-    return createLinkError('tooLarge', 'The link has too many branches (alternative runs) for such a long scenario.')
+    return createLinkError('tooLarge', 'The link has too many runs for such a long scenario.')
   }
   const { branches, cursor, event, wasUpgraded } = await readLinkPosition(link, scenario, builtIn)
   try {
@@ -56,7 +56,7 @@ export async function resolveLink(
   } catch (error) {
     if (error instanceof UserCodeError)
       return { ...createLinkError('invalid', error.message), document: toScenarioDocument(scenario) }
-    return createLinkError('invalid', 'The branches (alternative runs) in the link could not be simulated.')
+    return createLinkError('invalid', 'The runs in the link could not be simulated.')
   }
 }
 

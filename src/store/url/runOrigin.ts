@@ -1,6 +1,6 @@
-/** The practice problem, the exercise or the live system that opened a run. */
+/** The problem or the live system that opened a run. */
 export interface RunOrigin {
-  readonly kind: 'problem' | 'exercise' | 'live'
+  readonly kind: 'problem' | 'live'
   /** The URL fragment of the page, including its inputs. */
   readonly hash: string
 }

@@ -1,4 +1,5 @@
 import { type ComponentProps, type ComponentType, useContext } from 'react'
+import { PLAIN_NOTATION } from '../../engine/record/notation.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { restoreFormulas } from '../../narration/story/formulaMarkup.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
@@ -13,6 +14,7 @@ import { renderSegments } from './renderSegments.tsx'
 import { planSentenceLines } from './sentenceLines.ts'
 import { truncateLongWords } from './truncateLongWords.ts'
 import { TimelineLaneProviderContext, useNodeChipStyle } from './useNodeChipStyle.ts'
+import { useNotation } from './useNotation.ts'
 import { useParagraphBox } from './useParagraphBox.ts'
 
 interface NarrationProps {
@@ -30,7 +32,16 @@ interface NarrationProps {
  * Shows the sentences that describe the current step. The first mention of each node is drawn as a chip. An ARIA live
  * region gives screen readers the same text.
  */
-export function Narration({ sentence, spoken = sentence, isLive = true, toneOf, keepsLongWords }: NarrationProps) {
+export function Narration({
+  sentence: plain,
+  spoken: plainSpoken,
+  isLive = true,
+  toneOf,
+  keepsLongWords,
+}: NarrationProps) {
+  const { writeSentence } = useNotation()
+  const sentence = writeSentence(plain)
+  const spoken = plainSpoken ? writeSentence(plainSpoken) : sentence
   const toneInRun = useNodeChipStyle()
   const text = sentenceToText(sentence)
   // A third line would push the figure down on a projector, and beside the column of a question.
@@ -73,12 +84,16 @@ export function NarrationOrLectureHeadline({ sentence, ...options }: NarrationPr
  * changes, or for items in a list.
  */
 export function NarrationWithoutAriaLive({
-  sentence,
+  sentence: plain,
   toneOf = getPlainNodeChipStyle,
   keepsLongWords,
   breaks = [],
   ...attributes
 }: Omit<NarrationProps, 'spoken' | 'isLive'> & ComponentProps<'p'> & { breaks?: readonly boolean[] | undefined }) {
+  const notation = useNotation()
+  const sentence = notation.writeSentence(plain)
+  // The names of a notation have a limited length, and must match those in the figure.
+  const keepsNames = notation !== PLAIN_NOTATION
   const text = sentenceToText(sentence)
   const hasFormulas = useHasFormulas()
   const glossary = useLabGlossary()
@@ -90,11 +105,12 @@ export function NarrationWithoutAriaLive({
     <p
       key={text}
       className={`${styles.narration} ${text.length > MAX_SENTENCE_LENGTH ? styles.long : ''}`}
+      data-keeps-names={keepsNames || undefined}
       {...attributes}
     >
       {renderSegments(hasFormulas ? restoreFormulas(sentence) : sentence, {
         toneOf,
-        shorten: keepsLongWords ? (words) => words : truncateLongWords,
+        shorten: keepsLongWords || keepsNames ? (words) => words : truncateLongWords,
         renderWords: (words) => (SentenceText ? <SentenceText text={words} /> : renderGlossaryTerms(words, glossary)),
         hasFormulas,
         breaks,

@@ -1,5 +1,6 @@
 import type { Address } from '../../engine/kernel/role.ts'
 import styles from './NodeChip.module.css'
+import { useNotation } from './useNotation.ts'
 
 /** The style that shows a node's status: joining nodes are dashed, and failed nodes are red. */
 export type NodeChipStyle = 'plain' | 'joining' | 'down' | 'faint'
@@ -21,6 +22,7 @@ interface NodeChipProps {
 
 /** Draws a node as a chip inside a sentence, a table or the listing. The selected node has a second ring. */
 export function NodeChip({ address, label, tone = 'plain', selected = false, isMention = false }: NodeChipProps) {
+  const { formatNode } = useNotation()
   return (
     <span
       className={`${styles.id} ${styles[tone]} ${selected ? styles.selected : ''}`}
@@ -28,7 +30,7 @@ export function NodeChip({ address, label, tone = 'plain', selected = false, isM
       translate="no"
       {...(isMention && { 'data-mention': 'node', 'data-text': address })}
     >
-      {label ?? address}
+      {label ?? formatNode(address)}
     </span>
   )
 }

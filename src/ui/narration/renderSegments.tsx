@@ -83,7 +83,7 @@ const isNode = (segment: SentenceSegment | undefined) => typeof segment === 'obj
 const MAX_LINE_LENGTH = 36
 
 /** The ends of an interval stay on one line, as in "44 and 58" or "(44, 58]". */
-const FINAL_PAIR_OF_NUMBERS = /(\d+ and \d+|[([]\d+, \d+[)\]])$/
+const FINAL_PAIR_OF_NUMBERS = /(\w*\d and \w*\d|[([]\d+, \d+[)\]])$/
 
 function renderMarkedSegment(
   segment: Exclude<SentenceSegment, string>,
@@ -112,13 +112,13 @@ function renderMarkedSegment(
   if ('call' in segment)
     return (
       <code {...mention} dir="auto" title={segment.call.length > MAX_LINE_LENGTH ? segment.call : undefined}>
-        {truncateLabel(segment.call, MAX_LINE_LENGTH)}
+        {truncateLabel(segment.label ?? segment.call, MAX_LINE_LENGTH)}
       </code>
     )
   if ('key' in segment)
     return (
       <span {...mention} className={styles.key} dir="auto" translate="no">
-        {segment.key}
+        {segment.label ?? segment.key}
       </span>
     )
   if ('wrong' in segment)

@@ -1,7 +1,7 @@
 import { createContext, use, useCallback } from 'react'
+import type { Address } from '../../engine/kernel/role.ts'
 import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
 import { useSession } from '../../store/session/session.ts'
-import type { NodeChipStyleGetter } from './NodeChip.tsx'
 
 /** The current lab's `TimelineLaneProvider`, which reports the status of its nodes. The page provides it. */
 export const TimelineLaneProviderContext = createContext<TimelineLaneProvider | undefined>(undefined)
@@ -9,7 +9,7 @@ export const TimelineLaneProviderContext = createContext<TimelineLaneProvider | 
 /**
  * Returns a function that gives the style of a node's chip (its name in a small circle) for the node's current status.
  */
-export function useNodeChipStyle(): NodeChipStyleGetter {
+export function useNodeChipStyle(): (address: Address) => 'plain' | 'joining' | 'down' {
   const source = use(TimelineLaneProviderContext)
   const frame = useSession((session) => session.opened?.frame)
   return useCallback(

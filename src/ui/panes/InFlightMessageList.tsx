@@ -4,6 +4,7 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import { messagesByImportance } from '../../scene/visibleMessages.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
+import { useNotation } from '../narration/useNotation.ts'
 import { FeatureSlot } from '../slots.tsx'
 import { MessageMenu } from '../stage/MessageMenu.tsx'
 import styles from './InFlightMessageList.module.css'
@@ -17,13 +18,15 @@ const MAX_ROW_CHARACTERS = 12
  */
 export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
   const opened = useLoadedRun()
+  const { write, formatNode } = useNotation()
   const hoverMessage = useView((view) => view.hoverMessage)
   const [isExpanded, setExpanded] = useState(false)
   const [menu, setMenu] = useState<{ message: MessageId; at: Point }>()
   if (opened === undefined) return null
   const inFlight = messagesByImportance(opened.frame).filter(({ look }) => look.tone !== 'lost')
   if (inFlight.length === 0) return <span className={styles.none}>no messages</span>
-  const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => opened.protocol.label(record.message, opened.frame))
+  const labelOf = (message: unknown) => write(opened.protocol.label(message, opened.frame))
+  const firstTwoLabels = inFlight.slice(0, 2).map(({ record }) => labelOf(record.message))
   const shown = Math.max(minShown, firstTwoLabels.join('').length <= MAX_ROW_CHARACTERS ? 2 : 1)
   return (
     <span className={`${styles.list} ${isExpanded || minShown > 1 ? styles.all : ''}`}>
@@ -35,7 +38,7 @@ export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
           data-flying={record.id}
           data-tone={look.tone}
           aria-haspopup="menu"
-          aria-label={`${opened.protocol.label(record.message, opened.frame)} to ${record.to} from ${record.from}: open the message menu`}
+          aria-label={`${labelOf(record.message)} to ${formatNode(record.to)} from ${formatNode(record.from)}: open the message menu`}
           onClick={(event) => {
             const box = event.currentTarget.getBoundingClientRect()
             setMenu({ message: record.id, at: { x: box.left, y: box.bottom } })
@@ -45,7 +48,7 @@ export function InFlightMessageList({ minShown = 1 }: { minShown?: number }) {
           onFocus={() => hoverMessage(record.id)}
           onBlur={() => hoverMessage(undefined)}
         >
-          <bdi translate="no">{opened.protocol.label(record.message, opened.frame)}</bdi> <small>to {record.to}</small>
+          <bdi translate="no">{labelOf(record.message)}</bdi> <small>to {formatNode(record.to)}</small>
         </button>
       ))}
       {inFlight.length > shown && (

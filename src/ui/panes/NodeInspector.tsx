@@ -5,6 +5,7 @@ import { useChosenNode } from '../../store/view.ts'
 import { Button } from '../controls/Button.tsx'
 import type { MenuItem } from '../menus/ContextMenu.tsx'
 import { NodeChip, type NodeChipStyle } from '../narration/NodeChip.tsx'
+import { useNotation } from '../narration/useNotation.ts'
 import { useFeatureSlotContents } from '../slots.tsx'
 import { NodeMenusInStackLayerContext } from '../stage/stackLayerContext.ts'
 import { useIsMoveOffered } from '../stage/useIsMoveOffered.ts'
@@ -39,9 +40,14 @@ export function NodeInspector({
 }) {
   const actions = (use(NodeMenusInStackLayerContext)?.menuOf(address) ?? ownActions).filter(useIsMoveOffered())
   const chosen = useChosenNode()
+  const { formatNode } = useNotation()
   const isUp = useSession(({ opened }) => opened?.frame.status(address) === 'up')
   return (
-    <section className={`${styles.pane} ${styles.node}`} aria-label={`Node ${address}`} data-inspected={address}>
+    <section
+      className={`${styles.pane} ${styles.node}`}
+      aria-label={`Node ${formatNode(address)}`}
+      data-inspected={address}
+    >
       <header className={styles.head}>
         <NodeChip address={address} tone={tone ?? (isUp ? 'plain' : 'down')} selected={address === chosen} />
         {title && <h2>{title}</h2>}

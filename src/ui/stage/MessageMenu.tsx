@@ -1,5 +1,6 @@
 import type { MessageId } from '../../engine/kernel/instruction.ts'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
+import { notationOf } from '../../narration/notationOf.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import { startDrag } from '../../store/dragStore.ts'
 import { performAction } from '../../store/session/performAction.ts'
@@ -39,7 +40,9 @@ export function MessageMenu({ message, at, followableWords = [], instruction, on
   })
   const deliver = actionItem('Deliver now', { do: 'deliver', message })
   const delay = actionItem(`Delay by ${DELAY_ms} ms`, { do: 'delay', message, ms: DELAY_ms })
-  const title = `${opened.protocol.label(record.message, opened.frame)} from ${record.from} to ${record.to}`
+  const { write, formatNode } = notationOf(opened.protocol, opened.scenario)
+  const label = write(opened.protocol.label(record.message, opened.frame))
+  const title = `${label} from ${formatNode(record.from)} to ${formatNode(record.to)}`
   return (
     <ContextMenu
       at={at}

@@ -138,18 +138,18 @@ const BranchPicker = memo(function BranchPicker() {
     <DropdownMenu.Root modal={false}>
       <DropdownMenu.Trigger
         className={picker.branches}
-        title={`Branch ${branch + 1}: ${description}`}
-        aria-label={`Branch ${branch + 1} of ${branches.length}: ${description}`}
+        title={`Run ${branch + 1}: ${description}`}
+        aria-label={`Run ${branch + 1} of ${branches.length}: ${description}`}
       >
         <GitBranch size={15} />
         {branch + 1} of {branches.length}
       </DropdownMenu.Trigger>
       {/* Keys pressed in the open menu must not also trigger the page's step shortcuts. */}
-      <MenuContent side="top" aria-label="Branches" onKeyDown={(event) => event.stopPropagation()}>
+      <MenuContent side="top" aria-label="Runs" onKeyDown={(event) => event.stopPropagation()}>
         <BranchMenuItems opened={opened} chosen={branch} onChoose={switchTo} />
         <DropdownMenu.Separator className={menu.separator} />
         <DropdownMenu.Item className={menu.item} onSelect={() => openComparisonPage(protocol.lab)}>
-          Compare branches (D)
+          Compare runs (D)
         </DropdownMenu.Item>
       </MenuContent>
     </DropdownMenu.Root>

@@ -4,6 +4,7 @@ import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { withoutItem } from '../../engine/text/collections.ts'
 import { fieldsOf } from '../../engine/text/fields.ts'
 import { splitCamelCase } from '../../engine/text/plural.ts'
+import { notationOf } from '../../narration/notationOf.ts'
 import type { NarratableProtocol } from '../../narration/stepSentence.ts'
 
 /** Describes an action in the imperative: `drop notify(50)`, `crash 58`, `join 50 through 15`. */
@@ -13,14 +14,16 @@ export function describeUserAction(
   recording: Recording | undefined,
 ): string {
   if (action.do === 'steady') return 'stop random message loss'
-  if (!isMessageAction(action)) return formatActionAsPhraseParts(action).join(' ')
+  if (!isMessageAction(action))
+    return notationOf(names, recording ?? {}).write(formatActionAsPhraseParts(action).join(' '))
   const phrase = `${action.do} ${labelOfMessage(action.message, names, recording)}`
   return action.do === 'delay' ? `${phrase} by ${action.ms} ms` : phrase
 }
 
 export function labelOfMessage(id: number, names: NarratableProtocol, recording: Recording | undefined): string {
   const record = recording?.message(id)
-  return record === undefined ? `message ${id}` : names.label(record.message, recording?.frame(record.sentStep))
+  if (recording === undefined || record === undefined) return `message ${id}`
+  return notationOf(names, recording).write(names.label(record.message, recording.frame(record.sentStep)))
 }
 
 /** Splits an action into the parts of a phrase: `join`, `50`, `through 15`. */

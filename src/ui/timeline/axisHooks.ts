@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import { addNumbersToRepeatedMilestones } from '../../engine/record/milestoneNames.ts'
 import { ascendingBy, indexItemsBy } from '../../engine/text/collections.ts'
+import { notationOf } from '../../narration/notationOf.ts'
 import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
 import {
@@ -115,7 +116,14 @@ export function useTimelineMarkers(
     const keyStepMarkers =
       keyStepsOnly || labels ? buildKeyStepMarkers({ recording, protocol }, keySteps, summaryAt) : []
     const visibleMarkers = sliceSortedListByKeyRange(keyStepMarkers, axis.first, recorded, ({ step }) => step)
-    const markers = [...indexItemsBy([...milestones, ...visibleMarkers], (mark) => mark.step).values()]
+    const { write } = notationOf(protocol, recording)
+    const markers = Array.from(
+      indexItemsBy([...milestones, ...visibleMarkers], (mark) => mark.step).values(),
+      (mark) => {
+        const label = write(mark.label)
+        return label === mark.label ? mark : { ...mark, label }
+      },
+    )
     markers.sort(ascendingBy('step'))
     return placeMilestones(markers, axis, {
       ...labelSpaceOf(axis),

@@ -45,7 +45,7 @@ type Side = 'A' | 'B'
 export const comparison = {
   differences: byRole('region', 'Differences'),
   run: (scope: Scope, side: Side) => byRole('region', `Run ${side}`)(scope),
-  branchPicker: (scope: Scope, side: Side, branch: number) => button(new RegExp(`^${side} Branch ${branch}`))(scope),
+  branchPicker: (scope: Scope, side: Side, branch: number) => button(new RegExp(`^${side} Run ${branch}`))(scope),
   readQuorumTitle: (scope: Scope, side: Side, r: number) => button(new RegExp(`^${side} R = ${r}`))(scope),
   settings: (scope: Scope, side: Side) => button(`Settings of run ${side}`)(scope),
   openAlone: (scope: Scope, side: Side) => byRole('link', `Open run ${side} on its own`)(scope),

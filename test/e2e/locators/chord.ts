@@ -30,14 +30,14 @@ export const chord = {
   nameOfCard58AfterNotify: /^Node 58 .*Predecessor 44 changes to 50 Keys removed 46, ?removed 48, ?53, 55$/,
   falseCondition: (line: Scope, condition: string) => line.getByText(`${condition}? no`),
   variantField: field('Protocol'),
-  routingField: field('Routing'),
+  routingField: field('Lookups follow'),
   modeField: field('Lookup style'),
   lookupRoutingField: (form: Scope) => form.getByLabel('Routing'),
   longerSuccessorList: button(/^increase successor list$/i),
   fingerIntervalsToggle: 'Finger intervals',
   fingerToggle: 'Finger table',
   nodeList: byRole('textbox', 'Nodes'),
-  moreBits: button('increase m'),
+  moreBits: button(/^increase ID bits/i),
   skipToFullTable: button('Skip to the full table'),
   repairWithLists: button('Repair with successor lists'),
   fingerRow: (scope: Scope, i: number) => scope.locator(`[data-finger-row="${i}"]`).filter({ visible: true }),
@@ -101,16 +101,16 @@ export const overlayComparison = {
   toStart: button(/^Go to start/),
 }
 
-/** The page "Enter your own exercise". */
+/** The problems with own values. */
 export const chordExercise = {
   homeLink: (scope: Scope) => scope.locator('[data-exercise="chord/exercise"]'),
   bits: byRole('textbox', 'ID bits (m)'),
-  nodes: byRole('textbox', /^Nodes/),
+  nodes: byRole('textbox', 'Nodes'),
   joiningNode: byRole('textbox', 'Node that joins'),
-  lookupQuestion: button('Lookup'),
+  question: byRole('combobox', 'Question'),
   lookupKey: byRole('textbox', 'Look up key'),
   startNode: byRole('textbox', 'Start at node'),
-  atMostKeyRule: button('at or before the key'),
+  rule: byRole('combobox', 'Lookups follow'),
   numberFromOne: button('from 1'),
   stepThrough: button('Step through it'),
   changedTables: (scope: Scope) => scope.locator('[data-table-of]:has([data-changed-finger]) th'),

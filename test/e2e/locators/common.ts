@@ -73,9 +73,8 @@ export const common = {
   crashItem: menuItem(/^Crash/),
   dropItem: menuItem(/^Drop/),
   editedBadge: (scope: Scope) => scope.getByText('edited'),
-  anyBranchMenu: button(/^Branch \d+ of \d+/),
+  anyBranchMenu: button(/^Run \d+ of \d+/),
   /** An item of the open branch menu. Branch 1 is the scenario as it was opened. */
   branchItem: (scope: Scope, branch: number) => scope.locator(`[role="menuitemradio"][data-branch="${branch - 1}"]`),
-  branchMenu: (scope: Scope, branch: number, count: number) =>
-    button(new RegExp(`^Branch ${branch} of ${count}`))(scope),
+  branchMenu: (scope: Scope, branch: number, count: number) => button(new RegExp(`^Run ${branch} of ${count}`))(scope),
 }

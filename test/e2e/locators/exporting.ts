@@ -24,7 +24,7 @@ export const exporting = {
   cancel: button('Cancel'),
   embedItem: menuItem('Copy embed code…'),
   copyEmbedCode: button('Step through all messages'),
-  copyKeyStepEmbedCode: button('Step through the key steps'),
+  copyKeyStepEmbedCode: button('Step through the main steps'),
   embedCodeCopied: byText('Copied the embed code'),
   fullAppLink: byRole('link', /Clusterscope/),
 }
@@ -42,7 +42,7 @@ export const problemExport = {
 
 /** The controls inside a lecture's HTML file. */
 export const exportedLecture = {
-  previous: button('Previous screen'),
+  previous: button('Previous slide'),
 }
 
 /** A part of the remark with which a projected exercise leaves out its figure or rows. */

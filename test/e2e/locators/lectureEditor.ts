@@ -6,6 +6,7 @@ import { button, byRole, byText, menuItem, type Scope } from './common.ts'
 const field = (name: string) => byRole('textbox', name)
 
 export const editor = {
+  titleOfCrashedRun: (node: number) => new RegExp(`^Crash ${node} in “.+”$`),
   newLectureItem: button('New lecture'),
   openFileItem: button('Open a lecture file…'),
   addToLectureItem: menuItem('Add to my lecture…'),
@@ -32,7 +33,11 @@ export const editor = {
   addQuestionItem: menuItem(/^Question/),
   addPracticeItem: menuItem('Practice problem'),
   addLiveItem: menuItem('Live system…'),
-  addExercise: (scope: Scope, subject: string) => button(subject)(scope),
+  system: (scope: Scope, topic: string) => byRole('combobox', `System for ${topic}`)(scope),
+  useMyNumbers: button(/^Use my numbers in /),
+  lessonValues: byRole('dialog', /^Use my numbers in /),
+  addLesson: button('Add the lesson'),
+  duplicateStop: button('Duplicate stop'),
   addAnswer: button('Add an answer screen'),
   addAllKeySteps: button('Add all key steps'),
   addAllKeyStepsItem: button('Add all key steps to my lecture'),
@@ -85,6 +90,3 @@ export const editor = {
   present: button('Present'),
   preview: (page: Page) => page.frameLocator('iframe[title="Preview of the screen"]'),
 }
-
-/** The end of the title of a stop that shows an edited run. */
-export const EDITED_STOP_SUFFIX = /\(edited\)$/

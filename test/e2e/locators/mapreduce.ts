@@ -157,6 +157,7 @@ export const scan = {
 export const diagramToggles = { shuffle: 'Always enlarge the shuffle' }
 
 export const hdfsExercise = {
+  racks: byRole('textbox', 'Racks and datanodes'),
   fileSize: (scope: Scope) => scope.getByLabel(/^File size/),
   blockSize: (scope: Scope) => scope.getByLabel(/^Block size/),
   blockSizes: (scope: Scope) => scope.getByRole('region', { name: 'Blocks and placement' }).locator('th + td'),

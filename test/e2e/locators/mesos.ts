@@ -35,8 +35,8 @@ export const mesos = {
   allocator: (scope: Scope) => scope.getByLabel('Allocation module').filter({ visible: true }),
   registration: visibleField('Frameworks register'),
   registerTogether: button('Register together'),
-  editedAgent: visibleField('Edit the resources of'),
-  agentCpus: visibleField('CPUs per agent'),
+  agentsField: visibleField('Agents (name, resources)'),
+  applySystem: button('Apply'),
   increaseWeight: button('increase Weight'),
   increaseAgents: button('increase Agents'),
   increaseFrameworks: button('increase Frameworks'),
@@ -67,17 +67,15 @@ export const mesos = {
   placement: (task: string, agent: string) => `${task} on ${agent}`,
 }
 
-/** The page “Enter your own exercise”. Rows are numbered from 1. */
+/** The DRF problem with own values. */
 export const drfExercise = {
-  homeLink: byRole('link', 'Fair sharing (DRF)'),
+  homeLink: byRole('link', 'Fair sharing and offers'),
   totalCpus: visibleField('Total CPUs'),
   totalMemory: visibleField('Total memory (GB)'),
-  addFramework: button('Add framework'),
-  name: (scope: Scope, row: number) => visibleField(`Framework name of framework ${row}`)(scope),
-  cpus: (scope: Scope, row: number) => visibleField(`CPUs per task of framework ${row}`)(scope),
-  memory: (scope: Scope, row: number) => visibleField(`GB per task of framework ${row}`)(scope),
-  weight: (scope: Scope, row: number) => visibleField(`Weight of framework ${row}`)(scope),
+  frameworks: visibleField('Frameworks (name, demands of one task, optional weight)'),
   taskCounts: (scope: Scope) => scope.locator('[data-framework] [data-field="tasks"]'),
+  resources: (cpus: number, mem_gb: number) => `${cpus} CPU, ${mem_gb} GB`,
+  holdings: (scope: Scope, framework: string) => scope.locator(`tr[data-framework="${framework}"]`),
   picks: (scope: Scope) => scope.locator('[data-round] [data-field="picked"]'),
   stepThrough: button('Step through it'),
   firstRound: (scope: Scope) => scope.getByText('Round 1:', { exact: true }).first(),

@@ -41,6 +41,8 @@ export const practice = {
 
 /** The controls that set a problem with own values. */
 export const ownProblem = {
+  describeRing: (nodes: string) => `Ring of ${nodes}`,
+  fingersAnswer: (node: string) => new RegExp(`^The fingers of node ${node} point`),
   bits: byRole('textbox', 'ID bits (m)'),
   nodes: byRole('textbox', 'Nodes'),
   keys: byRole('textbox', 'Keys'),
@@ -52,7 +54,15 @@ export const ownProblem = {
   newAssignment: button('Add to a new assignment'),
   export: button('Worksheet or quiz…'),
   add: button(/^Add$/),
-  addAnother: button('Add and write another'),
+  addQuestion: button('Add as a question'),
+  addSolution: button('Add as a solution'),
+  addRun: button('Add as a run'),
+  added: (scope: Scope) => scope.getByText(/The values stay for the next problem/),
+  done: button('Done'),
+  system: byRole('combobox', 'System'),
+  fingersFromOne: button('from 1'),
+  asSolution: (scope: Scope) => button('Solution')(byRole('group', 'Add as')(scope)),
+  newLecture: button('Add to a new lecture'),
   menuItem: menuItem(/^Problem with your own values/),
   edit: button(/^Edit the values/),
   changedNote: (scope: Scope) => scope.getByText(/Your teacher has changed this problem/),

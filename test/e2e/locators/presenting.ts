@@ -4,7 +4,7 @@ import type { Page } from '@playwright/test'
 import { button, byRole, byText, type Scope } from './common.ts'
 
 export const keySteps = {
-  switchOn: button('Key steps'),
+  switchOn: button('Main steps'),
   switchOff: button('All messages'),
   goTo: (scope: Scope, number: number) => button(new RegExp(`^Go to step ${number}\\b`))(scope),
   /** The position counter, as in "4 of 6". */
@@ -21,9 +21,9 @@ export const presenter = {
   crash: button('Crash'),
   backToLecture: button('Back to the lecture'),
   settings: byRole('group', 'Settings'),
-  decreaseW: button('decrease Write quorum W'),
+  decreaseW: button('decrease Write quorum (W)'),
   nodeCount: byRole('combobox', 'Nodes'),
-  routing: byRole('combobox', 'Routing'),
+  routing: byRole('combobox', 'Lookups follow'),
   stepBack: button('Step back'),
   periodSetting: byRole('checkbox', /^Blank the screen with the period/),
   /** The keys that the shortcut help lists for blanking the screen. */
@@ -37,12 +37,12 @@ export const presenter = {
 export const lecture = {
   start: button('Present'),
   downloadFile: button('Download the file'),
-  resume: button(/^Continue at screen/),
+  resume: button(/^Continue presenting/),
   studentsVersionNotice: byText('This is the lecture as students get it'),
   share: button('Share'),
   copyStepLinkOption: byRole('option', 'Copy link to this step'),
   stop: (scope: Scope, title: string) => scope.getByRole('button', { name: title }).first(),
-  optionalStops: byText(/\d optional stop/),
+  optionalStops: byText(/\d optional step/),
   include: (scope: Scope, title: string) => scope.getByRole('checkbox', { name: title }),
   topicLine: (scope: Scope) => scope.locator('[data-topic-line]'),
   sectionTitle: (scope: Scope) => scope.locator('main[data-section] h1'),
@@ -57,7 +57,7 @@ export const lecture = {
 export const ink = {
   draw: button('Draw'),
   undo: button('Undo'),
-  clearAll: button('Clear all screens'),
+  clearAll: button('Clear all ink'),
   strokes: (scope: Scope) => scope.locator('[data-ink] path'),
   board: (scope: Scope) => scope.locator('[data-board]'),
 }
@@ -68,7 +68,7 @@ export const speakerView = {
   clock: byRole('region', 'Clock'),
   mirror: (page: Page) => page.frameLocator('[title="Audience view"]'),
   nextMirror: (page: Page) => page.frameLocator('[title="Preview of the next step"]'),
-  nothingFollows: byText('There are no more key steps'),
+  nothingFollows: byText('There are no more main steps'),
   blankNote: byText('The audience sees a blank screen'),
   onTime: byText('On schedule'),
   minutesAhead: byText(/\d minutes ahead/),

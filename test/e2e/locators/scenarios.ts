@@ -18,7 +18,8 @@ export const scenarios = {
 
 export const parameters = {
   increaseSeed: button('increase Seed'),
-  increaseBits: button('increase m'),
-  decreaseBits: button('decrease m'),
+  bits: byRole('textbox', 'ID bits (m)'),
+  increaseBits: button('increase ID bits (m)'),
+  decreaseBits: button('decrease ID bits (m)'),
   readQuorum: byRole('slider', /^R,/),
 }

@@ -9,7 +9,7 @@ export const study = {
   suggestion: button(/^(Continue: |Next chapter: |Practice for the exam)/),
   back: button('Back'),
   scrollDownLabel: 'More below',
-  openInLab: button('Open in the lab'),
+  openInLab: button('Show all controls'),
   backToChapter: button('Back to the chapter'),
   pageControls: (scope: Scope) =>
     scope.locator(
@@ -18,8 +18,11 @@ export const study = {
   liveSettings: byRole('group', 'Settings'),
   finishedTick: byRole('img', 'Finished:'),
   mistakes: (scope: Scope) => scope.getByRole('region', { name: 'Questions that you missed' }).getByRole('listitem'),
+  /** A text that gives the length of a chapter. */
+  length: (scope: Scope, steps: number) => scope.getByText(new RegExp(`\\b${steps} steps\\b`)),
+  counter: (scope: Scope, step: number, steps: number) => scope.getByText(`Step ${step} of ${steps}`),
   result: (scope: Scope, finished: number, stops: number) =>
-    scope.getByText(new RegExp(`You have finished ${finished} of ${stops} st[eo]ps`)),
+    scope.getByText(new RegExp(`You have finished ${finished} of ${stops} steps`)),
 }
 
 export const question = {

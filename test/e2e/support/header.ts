@@ -52,12 +52,6 @@ export async function openFromTopicPage(page: Page, path: string) {
   await page.locator('main[data-ready]:not([data-guide])').waitFor()
 }
 
-export async function openNewScenario(page: Page) {
-  await openAllLessons(page)
-  await topicPage.newScenario(page).click()
-  await page.locator('main[data-ready]:not([data-guide])').waitFor()
-}
-
 /** Goes from the home page to the lesson that a new student is most likely to open first. */
 export async function openFirstLesson(page: Page, { id, highlights }: CourseTopic) {
   if (highlights) return home.lesson(page, id, 0).click()

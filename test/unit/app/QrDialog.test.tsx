@@ -16,7 +16,7 @@ test('a local link and a link that is too long each get a reason instead of a QR
     `"This link works only on this computer. To show a QR code, open Clusterscope from a server that your audience can reach."`,
   )
   expect(tooLong).toMatchInlineSnapshot(
-    `"This screen has no link that is short enough for a QR code. Share a link or a file through your course platform instead."`,
+    `"This page has no link that is short enough for a QR code. Share a link or a file through your course platform instead."`,
   )
 })
 

@@ -84,17 +84,18 @@ describe('the command palette', () => {
 
   test('lists the enabled commands with their shortcuts', async () => {
     await open()
-    const ids = ['forward', 'new-chord']
+    const ids = ['forward', 'new-raft']
     expect(shell.commandIds()).toEqual(expect.arrayContaining(ids))
     expect(shell.command('forward').querySelectorAll('kbd')).toHaveLength(3)
     expect(ids.map((id) => shell.command(id).textContent)).toMatchInlineSnapshot(`
       [
         "Step forward→ or Page Down or .",
-        "New scenario: Chord",
+        "New scenario: Raft",
       ]
     `)
     expect(commandsWithShortcuts.map(({ id }) => id)).toContain('back')
     expect(shell.commandIds()).not.toContain('back')
+    expect(shell.commandIds()).not.toContain('new-chord')
   })
 
   test('finds commands by part of their name, and Enter runs the first match', async () => {
@@ -147,7 +148,7 @@ describe('the command palette', () => {
     const input = await open()
     await userEvent.type(input, shell.command('branch-0').textContent)
     expect(shell.commandIds()[0]).toBe('branch-0')
-    expect(options()[0]).toMatchInlineSnapshot(`"Branch 1: the original scenario"`)
+    expect(options()[0]).toMatchInlineSnapshot(`"Run 1: the original scenario"`)
     await userEvent.keyboard('{Enter}')
     expect(opened().branch).toBe(0)
   })

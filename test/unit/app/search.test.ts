@@ -43,7 +43,7 @@ describe('a fitting result is among the first three', () => {
     ['Merkle', 'quorum-merkle'],
     ['read repair', 'quorum-read-repair'],
     ['slide 20', 'chord-join-50'],
-    ['new mesos scenario', 'new-mesos'],
+    ['new raft scenario', 'new-raft'],
     ['HDFS', 'topics/hdfs'],
     ['lineariz', 'linearizable'],
     ['replicatoin factor', 'replication factor'],
@@ -60,6 +60,24 @@ test.each([
   ['why do the name nodes crash?', 'namenode crashes'],
 ])('“%s” has the same terms as “%s”', (a, b) => {
   expect(listStems(a)).toEqual(listStems(b))
+})
+
+test.each([
+  ['node 50 joins', ['chord-join-50', 'study/stabilization-step-by-step', 'screen/node-50-joins']],
+  ['successor lists', ['chord-successor-lists', 'study/successor-lists', 'screen/successor-lists']],
+  ['resource offers', ['mesos-two-frameworks', 'study/a-resource-offer', 'screen/resource-offers']],
+  ['scale out', ['mapreduce/scale-out', 'study/one-machine-is-too-slow', 'screen/scale-out']],
+])('“%s” has one result for the content that a lesson, a chapter and a lecture share', (query, places) => {
+  const isShared = (result) => places.some((place) => placeOf(result).endsWith(place))
+  expect(entries.filter((entry) => isShared({ entry }))).toHaveLength(3)
+  expect(searchWith()(query).results.filter(isShared)).toHaveLength(1)
+})
+
+test('no lesson or page hides another lesson or page', () => {
+  const lessons = entries.filter(({ kind }) => kind !== 'chapter' && kind !== 'lecture')
+  const groups = [...Map.groupBy(lessons, ({ content }) => content).values()]
+  const titles = groups.map((group) => new Set(group.map(({ title }) => title)))
+  expect(titles.filter(({ size }) => size > 1)).toEqual([])
 })
 
 test('the current topic comes first', () => {

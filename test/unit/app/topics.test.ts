@@ -58,7 +58,7 @@ test('the catalog lists each scenario file, page and problem type exactly once',
   const listed = COURSE_TOPICS.flatMap((topic) =>
     [...listEntriesOfTopic(topic), ...listUnlistedScenariosOfTopic(topic)].map((name) => `${topic.lab}/${name}`),
   )
-  // Every topic page offers the lab's blank scenario and the comparison of two runs.
+  // The catalog lists neither the lab's blank scenario nor the comparison of two runs.
   const existing = labs.flatMap(({ id, pages, blankScenario }) =>
     [
       ...publicScenarioNames.filter((name) => name.startsWith(`${id}-`) && (name !== blankScenario || id === 'custom')),

@@ -82,7 +82,7 @@ describe('the home page', () => {
     await loadHome('/paxos/nothing/3')
     expect(currentPath()).toBe('/')
     expect(noticeTitles()).toEqual([naming('paxos')])
-    expect(notice()?.title).toMatchInlineSnapshot(`"There is no lab named “paxos”"`)
+    expect(notice()?.title).toMatchInlineSnapshot(`"There is no topic named “paxos”"`)
   })
 
   test('stays open if a link cannot be opened, even with a run open behind it', async () => {

@@ -120,6 +120,10 @@ describe('an answer that the task does not offer earns nothing', () => {
     ['the-larger-share', { at: 'figure=large-tasks&memory=99' }, /“99” is not a valid value/],
     ['a-standby-namenode', { at: 'log=yes&reports=yes&phase=failover' }, /“yes” is not a valid value/],
     ['your-own-text', { at: 'splits=a%0Aa%0Aa&partitioner=text' }, /changes the partitioner/],
+    ['your-own-text', { at: 'splits=a%0Aa%0Aa&words=asTheyStand' }, /changes the handling of case/],
+    ['your-own-text', { at: 'question=wordCount&maps=(a,3)&words=pairs' }, /changes the handling of case/],
+    ['your-own-text', { at: 'question=wordCount&maps=a%0Aa%0Aa&words=plain&boundaries=k' }, /changes the range/],
+    ['your-own-text', { at: 'question=shuffle&maps=a%0Aa%0Aa&words=plain' }, /changes the question/],
     ['how-many-replicas', { settings: { replicas: 3 } }, /on a page/],
   ])('%s: %j', async (stopId, answer, reason) => {
     const grade = await gradeTask(createTaskAssignment(stopId), answer)

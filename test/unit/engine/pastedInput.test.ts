@@ -2,8 +2,7 @@ import { expect, test } from 'vitest'
 import { parseNamedIntegerLists, parsePastedInteger, parsePastedIntegers } from '../../../src/engine/text/pastedList.ts'
 import { createByteUnitConversionTable, parsePastedNumber } from '../../../src/engine/text/pastedNumber.ts'
 import { parsePastedTable } from '../../../src/engine/text/pastedTable.ts'
-import { parseDrfFrameworkRows } from '../../../src/page-models/mesos/drf-exercise/drfInput.ts'
-import { getDrfTableColumns } from '../../../src/page-models/mesos/drf-exercise/getDrfTableColumns.ts'
+import { parseFrameworks } from '../../../src/problems/mesos/cluster.ts'
 
 const RANGE = { min: 0, max: 63 }
 
@@ -124,13 +123,9 @@ test.each(['', '1 5', '1,2,3', '1.2.3', '12,34,5', '1/2', '1½', '3-5', '4 GB', 
   (text) => expect(parsePastedNumber(text).ok).toBe(false),
 )
 
-const FIELDS = ['cpus', 'mem_gb', 'weight']
-
 /** Returns the CPUs and memory of each framework, or undefined if the table or a cell is refused. */
 function pasteFrameworks(text) {
-  const table = parsePastedTable(text, getDrfTableColumns(FIELDS))
-  const rows = table.ok ? parseDrfFrameworkRows(table.value, FIELDS.slice(0, 2)).value : undefined
-  return rows?.flatMap(({ cpus, mem_gb }) => [cpus, mem_gb])
+  return parseFrameworks(text, false, 6).value?.flatMap(({ demand }) => [demand.cpus, demand.mem_gb])
 }
 
 test.each([
@@ -183,10 +178,5 @@ test.each([
 })
 
 test.each(['1,5', '4 GB', 'User 1', '4\r\n', '10 000'])('%j is one cell, not a table', (text) => {
-  expect(parsePastedTable(text, getDrfTableColumns(FIELDS), 1)).toBeUndefined()
-})
-
-test('a pasted column starts in the focused column', () => {
-  const { value } = parsePastedTable('1,5\n3\n', getDrfTableColumns(FIELDS), 2)
-  expect(value).toEqual(['1,5', '3'].map((cell) => [undefined, undefined, cell, undefined]))
+  expect(parsePastedTable(text, [{ title: 'Name', header: /name/i }])).toBeUndefined()
 })

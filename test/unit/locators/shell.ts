@@ -33,5 +33,5 @@ export const timeline = {
   stepForward: button(/^(Next step|Step forward)$/),
   speedMenu: (speed: number) => button(`Speed ${speed}×`)(),
   stepDetails: button('Details of this step'),
-  branchMenu: (branch: number, count: number) => button(new RegExp(`^Branch ${branch} of ${count}`))(),
+  branchMenu: (branch: number, count: number) => button(new RegExp(`^Run ${branch} of ${count}`))(),
 }

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../src/engine/record/keySteps.ts'
 import { Recorder } from '../../../src/engine/record/recorder.ts'
 import { narratedMapReduceProtocol } from '../../../src/narration/mapreduce/protocol.ts'
-import { createDatanodesInRacks, placeHdfsFile } from '../../../src/page-models/hdfs/write-exercise/fileWrite.ts'
-import { createFileWriteScenario } from '../../../src/page-models/hdfs/write-exercise/scenario.ts'
-import { hdfsExerciseUrlCodec, parseByteSizeInput } from '../../../src/page-models/hdfs/write-exercise/settings.ts'
+import { createDatanodesInRacks, placeHdfsFile } from '../../../src/problems/hdfs/fileWrite.ts'
+import { formatByteSizeForInput, parseByteSizeInput } from '../../../src/problems/hdfs/typedSizes.ts'
+import { createFileWriteScenario } from '../../../src/problems/hdfs/writeScenario.ts'
 import { mapReduceClusterOf } from '../../../src/protocols/mapreduce/cluster.ts'
 import { read } from '../../support/scenarios.ts'
 
@@ -29,8 +29,8 @@ it.each(['', 'big', '-3 MB', '0', '2 TB', '3 MX', '1.2.3 GB'])('refuses the size
   expect(parseByteSizeInput(text, TB)).toEqual({ ok: false, error: expect.stringContaining(text) })
 })
 
-it.each([1, 300e6, 1100 * MB, TB - 1])('keeps a size of %d bytes in the URL', (fileBytes) => {
-  expect(hdfsExerciseUrlCodec.read(hdfsExerciseUrlCodec.formatWith({ fileBytes })).fileBytes).toBe(fileBytes)
+it.each([1, 300e6, 1100 * MB, TB - 1])('keeps a size of %d bytes in a field', (fileBytes) => {
+  expect(parseByteSizeInput(formatByteSizeForInput(fileBytes), TB).value).toBe(fileBytes)
 })
 
 it.each([

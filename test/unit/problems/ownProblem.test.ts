@@ -1,12 +1,12 @@
 import { strFromU8, unzipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { selectFieldTexts } from '../../../src/app/practice/own/ownProblemDraft.ts'
 import { gradeProblemAnswer } from '../../../src/assignments/gradeProblem.ts'
 import { hasPersonalNumbers, listAssignmentItems } from '../../../src/assignments/items.ts'
 import { createModelHandIn } from '../../../src/assignments/modelAnswers.ts'
 import { createStudentCopy } from '../../../src/assignments/studentCopy.ts'
 import { getSeedOfOwnProblem, type OwnProblem } from '../../../src/engine/lecture/ownProblem.ts'
 import { readLecture } from '../../../src/loading/readLecture.ts'
+import { fillFields } from '../../../src/problems/definition.ts'
 import { findEarlierParts } from '../../../src/problems/earlierParts.ts'
 import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
 import { formatOwnQuestionsForMoodle } from '../../../src/problems/export/ownQuestionsMoodle.ts'
@@ -126,7 +126,7 @@ describe('a problem with own values', { tags: ['slow'] }, () => {
   test.each<[string, string, OwnProblem]>([
     ['two nodes with one ID', 'chord-lookup', { values: { ...lookup, nodes: 'A = 2, B = 2' } }],
     ['a name with two IDs', 'chord-owner', { values: { ...ring, keys: 'alpha = 1, 3' } }],
-    ['an unknown field', 'chord-lookup', { values: { ...lookup, keys: '3' } }],
+    ['an unknown field', 'chord-lookup', { values: { ...lookup, joins: '3' } }],
     ['a missing part', 'chord-lookup', { values: lookup, parts: [4] }],
     ['an unknown type', 'chord', { values: lookup }],
   ])('refuses a file with %s', async (_, type, own) => {
@@ -136,7 +136,7 @@ describe('a problem with own values', { tags: ['slow'] }, () => {
 
   test.each(EXERCISE_TYPES)('of the type $id can be reworded, reduced to one part and exported', async (type) => {
     const definition = await type.loadExercise()
-    const values = selectFieldTexts(definition, definition.example)
+    const values = fillFields(definition, {})
     const problem = await solve(type.id, { values, wording: 'My own task.', parts: [1] })
     expect(problem.parts).toHaveLength(1)
     for (const format of ['html', 'moodle'] as const)

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { solveTypedProblem } from '../../../src/problems/definition.ts'
+import { fillFields, solveTypedProblem } from '../../../src/problems/definition.ts'
 import { listChangedParts, summarizeEntries, withEntry } from '../../../src/problems/entries.ts'
 import { EXERCISE_TYPES } from '../../../src/problems/exerciseTypes.ts'
 import { formatValueWithUnit, MAX_ENTRY_LENGTH, parseStudentAnswer } from '../../../src/problems/parseEntry.ts'
@@ -21,7 +21,7 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
     ['node -7', 'key 7', 'K7', '7 nodes', 'none'],
   ],
   [
-    /^Finger/,
+    /^Finger \d/,
     'node 7',
     ['node #7', 'finger[2] = 7', 'succ(5): 7', '→ N7', '(3 + 4) mod 64 = 7'],
     ['finger 99: 7', '7 hops', '6 = 5+1 -> 7', '6 = 5+1, node 7'],
@@ -58,7 +58,11 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
     ['N2, N9', '2-9', 'K2-K9', '2 to 9', '2 keys', '2..9', 'up to 9', 'from 2', '(2, 9]'],
   ],
   [/^Keys that move/, 'none', ['None', 'no keys', '{}', '∅', '-', 'keys: none'], ['no idea', ', ,']],
-  [/^Existing nodes/, 'nodes 2, 9', ['N9; N2', 'nodes 2 & 9', 'only 2 and 9'], ['K2, K9']],
+  [/^Fingers of node/, 'nodes 7, 7, 12', ['N7, N7, N12', '7 7 12'], ['K7, K7, K12']],
+  [/^Changed fingers/, 'fingers 0, 1', ['1, 0', 'fingers 0 and 1'], ['N0, N1']],
+  [/^Node that takes over/, 'node 7', ['N7', 'successor: 7'], ['K7']],
+  [/^Keys that change/, 'keys 2, 9', ['K9, K2'], ['N2, N9']],
+  [/^(?:Existing n|N)odes whose/, 'nodes 2, 9', ['N9; N2', 'nodes 2 & 9', 'only 2 and 9'], ['K2, K9']],
   [
     /^Fewest replicas/,
     '7 replicas',
@@ -71,6 +75,8 @@ const SPELLINGS: [label: RegExp, reading: string, readable: string[], unreadable
     ['R=7', 'R = N - W + 1 = 7', '7 nodes', 'Rmin = 7', 'R_min = 7'],
     ['R ≥ 7', 'R >= 7', 'R > 7', '7 failures'],
   ],
+  [/^Smallest W of/, '7 votes', ['W = 7', '7 replicas'], ['7%']],
+  [/^Number of legal pairs/, '7 pairs', ['7 pairs'], ['7 votes']],
   [/^Smallest R that overlaps/, '7 votes', ['R = 7', '7 replicas'], ['7%']],
   [
     /^Failures/,
@@ -153,7 +159,7 @@ async function listTypedParts(): Promise<ProblemPart[]> {
   const parts: ProblemPart[] = []
   for (const type of EXERCISE_TYPES) {
     const definition = await type.loadExercise()
-    parts.push(...solveTypedProblem(definition, definition.example).problem.parts)
+    parts.push(...solveTypedProblem(definition, fillFields(definition, {})).problem.parts)
     const generate = await type.load?.()
     if (generate) parts.push(...generate(2).parts, ...generate(3).parts)
   }

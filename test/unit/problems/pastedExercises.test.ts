@@ -1,11 +1,8 @@
 /** @module-tag slow */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { chordExerciseUrlCodec } from '../../../src/page-models/chord/ring-exercise/exerciseForm.ts'
-import { solveChordExerciseInUrl } from '../../../src/page-models/chord/ring-exercise/pageResults.ts'
-import { hdfsExerciseUrlCodec, parseFileSizeList } from '../../../src/page-models/hdfs/write-exercise/settings.ts'
-import { runChordExercise } from '../../../src/problems/chord/exerciseScenario.ts'
 import { changeExerciseField } from '../../../src/problems/definition.ts'
+import { formatFileSizeList, parseFileSizeList } from '../../../src/problems/hdfs/typedSizes.ts'
 import { expectStepsInRun } from '../../property/problems/support.ts'
 import { enter, loadExercise, solveTyped } from '../../property/problems/typedValues.ts'
 
@@ -130,8 +127,8 @@ test.each([
   ['Size (GB)\tCount; 1\t2; 2\t1', 64],
 ])('the files %j have %d blocks of 64 MB, and a link keeps them', async (file, blocks) => {
   expect((await answersOf('hdfs-placement', { ...HDFS, file }))[0]).toBe(blocks)
-  const otherFiles = parseFileSizeList(file).value
-  expect(hdfsExerciseUrlCodec.read(hdfsExerciseUrlCodec.formatWith({ otherFiles })).otherFiles).toEqual(otherFiles)
+  const sizes = parseFileSizeList(file).value
+  expect(parseFileSizeList(formatFileSizeList(sizes)).value).toEqual(sizes)
 })
 
 test('pasted votes clear the fields that name the participants of the example', async () => {
@@ -183,9 +180,10 @@ test.each([
   expect((await solveTyped('mapreduce-shuffle', { ...SHUFFLE, partitioner })).rules).toContain(name)
 })
 
-test.each(['lookup', 'join', 'fail'] as const)('the Chord page runs a %s with 32 bits', (question) => {
-  const values = { m: 32, nodes: [5, 2 ** 31 + 9, LAST_ID], key: 4e9, joins: 4e9, question }
-  const solution = solveChordExerciseInUrl(chordExerciseUrlCodec.formatWith(values))
-  expect(solution.rows[0].fingers).toHaveLength(32)
-  expect(runChordExercise(solution).scenario).toMatchObject({ config: { bits: 32 } })
+test.each(['lookup', 'join', 'fail'] as const)('the Chord page runs a %s with 32 bits', async (question) => {
+  const nodes = [5, 2 ** 31 + 9, LAST_ID].join(', ')
+  const texts = { m: '32', nodes, from: '5', key: `${4e9}`, joins: `${4e9}`, fails: `${LAST_ID}` }
+  const { worked, scenario } = await solveTyped(`chord-${question}`, texts)
+  expect(worked.tables.rows[0].fingers).toHaveLength(32)
+  expect(scenario).toMatchObject({ config: { bits: 32 } })
 })

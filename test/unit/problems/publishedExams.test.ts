@@ -5,13 +5,10 @@
 // advance with real time, and its published answer follows no single rule: one receive event adds 1 and one does not.
 import { describe, expect, it } from 'vitest'
 import { listLegalQuorumSizes } from '../../../src/experiments/quorum/voting.ts'
-import { computeChordExercisePageResults } from '../../../src/page-models/chord/ring-exercise/pageResults.ts'
-import {
-  quorumExerciseUrlCodec,
-  quorumSystemOfExercise,
-} from '../../../src/page-models/quorum/exercise/exerciseState.ts'
+import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../src/page-models/resultCalculators.ts'
 import { changeExerciseField, type ProblemFieldTexts } from '../../../src/problems/definition.ts'
 import { loadExercise, solveTyped } from '../../property/problems/typedValues.ts'
+import { quorumSystemOf } from '../../support/quorumSystem.ts'
 
 /** One click chooses the problem type, and one chooses the user's own values. */
 const CLICKS_TO_FORM = 2
@@ -204,14 +201,15 @@ for (const { source, type, typed, ...published } of QUESTIONS)
 
 describe('the exercise pages of the labs give the published answer', () => {
   function listLegalPairs(query: string) {
-    const state = quorumExerciseUrlCodec.read(query)
-    const sizes = listLegalQuorumSizes(quorumSystemOfExercise(state).totalVotes, state.rule)
+    const sizes = listLegalQuorumSizes(quorumSystemOf(query).totalVotes, 'both')
     return sizes.flatMap(({ w, reads }) => reads.map((r) => `${w},${r}`))
   }
 
   it(`${ILLINOIS}, quiz 3, question 13`, async () => {
     const query = `m=9&nodes=${encodeURIComponent(ILLINOIS_NODES)}&question=fail&fails=234`
-    expect(await computeChordExercisePageResults(query)).toMatchObject({ changedTables: [1, 12, 123, 456] })
+    expect(await (await PAGE_RESULTS_CALCULATOR_LOADERS['chord/exercise']())(query)).toMatchObject({
+      changedTables: [1, 12, 123, 456],
+    })
   })
 
   // The answer is a student's.

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { createStableRingScenario } from '../../../src/labs/chord/settings/customRing.ts'
 import { createScenarioFromText } from '../../../src/labs/mapreduce/textScenario.ts'
 import { createReplicaCountEditor } from '../../../src/labs/quorum/actions/replicaCountEditor.ts'
-import { withQuorumConfig } from '../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { rerunWorstCaseWithQuorumSizes } from '../../../src/labs/quorum/sliders/sliderRun.ts'
+import { applyRingToScenario } from '../../../src/problems/chord/ringOfScenario.ts'
+import { withQuorumConfig } from '../../../src/protocols/quorum/scenarioEdits.ts'
 import { loadBuiltInScenario } from '../../../src/store/loading/builtInScenarios.ts'
 import { useNotices } from '../../../src/store/notices.ts'
 import { usePlayer } from '../../../src/store/player/player.ts'
@@ -188,7 +188,7 @@ describe('an edit after the user’s actions', () => {
   test('says so if it removes them, and Undo restores them', async () => {
     await openBuiltIn('chord-join-50')
     await actAt(3, { do: 'crash', node: 15 })
-    await edit('the nodes', (old) => createStableRingScenario(old, [1, 15, 40]))
+    await edit('the nodes', (old) => applyRingToScenario(old, { bits: 6, nodes: [1, 15, 40] }))
     expect(notice()).toMatchInlineSnapshot(`"Your actions were removed"`)
     mainSession.getState().undo()
     await recorded()
@@ -213,7 +213,7 @@ describe('an edit after the user’s actions', () => {
     mainSession.getState().switchTo(0)
     await recorded()
     await changeSeed()
-    expect(notice()).toMatchInlineSnapshot(`"Your other branches were removed"`)
+    expect(notice()).toMatchInlineSnapshot(`"Your other runs were removed"`)
   })
 
   test('does not count the drops that the quorum sliders create as the user’s', async () => {
@@ -227,7 +227,7 @@ describe('an edit after the user’s actions', () => {
 
   test('says nothing if it removes only the lesson’s own actions', async () => {
     await openBuiltIn('chord-join-50')
-    await edit('the nodes', (old) => createStableRingScenario(old, [1, 15, 40]))
+    await edit('the nodes', (old) => applyRingToScenario(old, { bits: 6, nodes: [1, 15, 40] }))
     expect(notice()).toBeUndefined()
   })
 })

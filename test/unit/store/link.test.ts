@@ -214,9 +214,7 @@ describe('size limits', () => {
     const origins = Array.from({ length: 201 }, () => crash(58, 5))
     const path = `/chord/chord-join-50/3/${compressForUrl({ v: 1, branches: origins, current: 0 })}`
     expect(problemOf(path).lines[0]).toMatch(/201.*200/)
-    expect(problemOf(path).lines[0]).toMatchInlineSnapshot(
-      `"The link has 201 branches (alternative runs), but the limit is 200."`,
-    )
+    expect(problemOf(path).lines[0]).toMatchInlineSnapshot(`"The link has 201 runs, but the limit is 200."`)
     const target = { source: own, scenario: join50, tree: treeOf(join50, origins), branch: 0, cursor: 0 }
     expect(formatLink(target)).toBeUndefined()
   })

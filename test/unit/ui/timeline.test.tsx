@@ -241,8 +241,8 @@ describe('branches', () => {
     expect(numbersIn(choices[1].textContent)).toEqual(expect.arrayContaining([10, 50]))
     expect(choices.map(({ textContent }) => textContent)).toMatchInlineSnapshot(`
       [
-        "Branch 1the original scenario",
-        "Branch 2after step 10: drop notify(50)",
+        "Run 1the original scenario",
+        "Run 2after step 10: drop notify(50)",
       ]
     `)
     await user.click(choices[0] as HTMLElement)

@@ -11,7 +11,7 @@ import type { TaskGoalVerdict } from '../../../engine/lecture/task.ts'
 import { fieldsOf } from '../../../engine/text/fields.ts'
 import { fillInSubjectsOfStop } from '../../../loading/fillInSubjects.ts'
 import { alignEntries } from '../../../problems/entries.ts'
-import { formatStudentAnswer, gradeProblemAnswers, parseStudentAnswers } from '../../../problems/marking.ts'
+import { formatPartValue, gradeProblemAnswers, parseStudentAnswers } from '../../../problems/marking.ts'
 import type { PracticeProblem } from '../../../problems/problem.ts'
 import { getOwnPropertyValue } from '../../../protocols/collections.ts'
 import { formatLink } from '../../../store/url/link.ts'
@@ -109,7 +109,7 @@ export async function describeSolution(
     case 'problem': {
       if (hasPersonalNumbers(item)) return { answer: 'Personal numbers' }
       const problem = await generateProblem(assignment, item, '')
-      const answer = problem.parts.map(({ expected }) => formatStudentAnswer(expected)).join('; ')
+      const answer = problem.parts.map((part) => formatPartValue(part)).join('; ')
       return { answer, path: await findPathOfProblemRun(problem, []) }
     }
     case 'task':

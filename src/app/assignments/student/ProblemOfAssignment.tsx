@@ -16,7 +16,7 @@ const OTHER_NUMBERS = {
     label: 'Switch to the current numbers',
   },
   earlier: {
-    text: 'You also answered this problem with its earlier numbers. Only the answer on screen is handed in.',
+    text: 'You also answered this problem with its earlier numbers. Only the answer shown here is handed in.',
     label: 'Switch to the earlier numbers',
   },
 }

@@ -72,7 +72,7 @@ async function createEntries(
       text && hasFormulas
         ? [await writer.textWithFormulas(text, style, MAX_FORMULA_TEXT_SIZE, tag)]
         : write(text, style, tag)
-    const position = `Screen ${number} of ${numbered.at(-1)?.number}`
+    const position = `Slide ${number} of ${numbered.at(-1)?.number}`
     let slide: HandoutEntry
     if (pdfPage) {
       const size = scaleToFit(pdfPage.picture, { width: WIDTH, height: MAX_IMPORTED_PAGE_HEIGHT })

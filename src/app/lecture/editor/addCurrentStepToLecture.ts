@@ -1,7 +1,6 @@
 import { serializeLecture } from '../../../engine/lecture/lecture.ts'
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
 import { toLectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
-import { LECTURE_LIMITS } from '../../../engine/lecture/lectureSchema.ts'
 import type { Sentence, SentenceSegment } from '../../../engine/record/stepNote.ts'
 import { formatErrorLines } from '../../../engine/scenario/createExpectedGotError.ts'
 import { type ScenarioKeyStep, toScenarioDocument } from '../../../engine/scenario/scenario.ts'
@@ -36,6 +35,7 @@ import { narrationToHeadline } from './model/headlineMarkup.ts'
 import { createDraftLectureStop, createLectureDraft, draftToLecture, EMPTY_LECTURE } from './model/lectureDraft.ts'
 import { createKeyStepOfRun } from './model/runKeyStep.ts'
 import { ensureOpenDraft } from './openDraft.ts'
+import { describeRunForStop } from './runTitle.ts'
 
 export type StepsToAdd = 'current' | 'keySteps'
 
@@ -123,11 +123,9 @@ async function captureRun(steps: StepsToAdd): Promise<LectureStopWithOptionalId>
     }
   })
   const basedOn = builtInScenarioNameOf(opened)
-  // If the user has changed the run, add "(edited)" to the title, because the title describes the original run.
-  const suffix = builtIn === undefined && (branch !== 0 || basedOn !== undefined) ? ' (edited)' : ''
   return {
     kind: 'run',
-    title: scenario.title.slice(0, LECTURE_LIMITS.title - suffix.length) + suffix,
+    title: await describeRunForStop(opened),
     // Leave out the scenario's key steps, because the stop has its own.
     scenario: builtIn ?? toScenarioDocument({ ...scenario, basedOn, beats: undefined }),
     beats,

@@ -1,16 +1,15 @@
 import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
-import { toLectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import type { LabPageEntry } from '../../../labs/lab.ts'
 import { listOfferedScenarios } from '../../../labs/offeredScenarios.ts'
 import { LABS } from '../../../labs/registry.ts'
-import { findCourseTopic, findExercisePage } from '../../../labs/topics.ts'
+import { findCourseTopic } from '../../../labs/topics.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
-import { narrationBeforeFirstStep } from '../../../scene/caption.ts'
+import { SYSTEM_LESSONS } from '../../../problems/systemLessons.ts'
 import { loadLabsWithContents } from '../../shell/labLoaders.ts'
 import { PREPARED_LECTURES } from '../lectureTitles.ts'
 import { loadBuiltInLecture } from '../loadLecture.ts'
 import { loadScenarioOfLectureStop } from '../loadScenarioOfLectureStop.ts'
-import { narrationToHeadline } from './model/headlineMarkup.ts'
+import { listKeyStepsForStop } from './ownRunStop.ts'
 
 /** A built-in scenario or page that the user can add as a stop. */
 export interface AddableLectureStop {
@@ -19,15 +18,15 @@ export interface AddableLectureStop {
   readonly topic: string
   /** The text that the search field is matched against, in lowercase. */
   readonly searchText: string
+  /** Present if the lesson can run on the teacher's system. */
+  readonly lesson?: (typeof SYSTEM_LESSONS)[string]
   load(): Promise<LectureStopWithOptionalId>
 }
 
 export const LIVE_STOP_HEADLINE = 'Watch the system, and then move a slider or crash a node.'
 
-/** All exercise pages have the same title, and so do most live systems. A stop's title must name the subject. */
+/** Most live systems have the same title, but a stop's title must name the subject. */
 export function formatTitleOfPageStop(lab: string, { id, title, isLive }: LabPageEntry): string {
-  const exercise = findExercisePage(lab, id)
-  if (exercise !== undefined) return `Exercise: ${exercise.subject}`
   return isLive ? `Live system: ${findCourseTopic(lab, id)?.title}` : title
 }
 
@@ -36,7 +35,14 @@ export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
     const createChoice = (name: string, title: string, keywords: string, load: AddableLectureStop['load']) => {
       const topic = findCourseTopic(lab.id, name)?.title ?? lab.title
       const id = `${lab.id}/${name}`
-      return { id, title, topic, searchText: `${id} ${title} ${topic} ${keywords}`.toLowerCase(), load }
+      return {
+        id,
+        title,
+        topic,
+        searchText: `${id} ${title} ${topic} ${keywords}`.toLowerCase(),
+        lesson: SYSTEM_LESSONS[name],
+        load,
+      }
     }
     const scenarios = listOfferedScenarios(lab).map(({ name, title, keywords = '' }) =>
       createChoice(name, title, keywords, () => loadScenarioStop(name, title)),
@@ -52,16 +58,8 @@ export async function listAddableLectureStops(): Promise<AddableLectureStop[]> {
   })
 }
 
-/** Creates a stop with the scenario's key steps. If it has none, the stop shows only the start of the run. */
 async function loadScenarioStop(name: string, title: string): Promise<LectureStopWithOptionalId> {
-  const scenario = await loadScenarioOfLectureStop(name)
-  const start = { at: 'start', claim: narrationToHeadline([narrationBeforeFirstStep(scenario)]), check: [] }
-  return {
-    kind: 'run',
-    title,
-    scenario: name,
-    beats: (scenario.beats?.length ? scenario.beats : [start]).map(toLectureKeyStep),
-  }
+  return { kind: 'run', title, scenario: name, beats: listKeyStepsForStop(await loadScenarioOfLectureStop(name)) }
 }
 
 /**

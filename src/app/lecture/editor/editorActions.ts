@@ -30,6 +30,7 @@ import { getEditorTerms } from './model/editorTerms.ts'
 import {
   createDraftLectureStop,
   type DraftItemId,
+  type DraftLectureStop,
   draftToLecture,
   type LectureDraft,
   locateDraftItem,
@@ -68,6 +69,13 @@ export function addStopAfterSelection(
   const stop = createDraftLectureStop(added)
   const options = { select: stop.id, announcement: `Added “${stop.title}”.` }
   return editDraft((draft) => addStopToDraft(draft, stop, selected), options)
+}
+
+/** Inserts a copy after a stop, and selects it. The copy has new IDs, so it shares no progress or answers. */
+export function duplicateDraftStop(original: DraftLectureStop): void {
+  const stop = createDraftLectureStop(original)
+  const options = { select: stop.id, announcement: `Duplicated “${formatTitleOrUntitled(stop)}”.` }
+  editDraft((draft) => addStopToDraft(draft, stop, original.id), options)
 }
 
 function describeRemovedItem(draft: LectureDraft, id: DraftItemId): string {

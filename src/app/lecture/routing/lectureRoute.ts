@@ -104,8 +104,8 @@ const holdsPrivateText = (name: string, lecture: LectureDocument): boolean =>
 
 const notifyScreenMissing = (): void =>
   void showErrorNotice(
-    'This lecture has no such screen',
-    ['The link may be incomplete, or its stop may have been removed. Choose a stop below.'],
+    'This lecture has no such step',
+    ['The link may be incomplete, or its step may have been removed. Choose a step below.'],
     NOTICE_UNTIL_PAGE_CHANGES,
   )
 

@@ -125,8 +125,8 @@ const SHORTCUT_HINTS = [
   { keys: ['ArrowLeft', 'ArrowRight'], words: 'Back, forward' },
   { keys: ['k'], words: 'Blank the screen' },
   { keys: ['r'], words: 'QR code' },
-  { keys: ['Shift+ArrowRight'], words: 'Next message (Key steps mode)' },
-  { keys: ['b'], words: 'Key steps / All messages' },
+  { keys: ['Shift+ArrowRight'], words: 'Next message (Main steps mode)' },
+  { keys: ['b'], words: 'Main steps / All messages' },
 ] as const
 
 /** Forwards the shortcuts for stepping, the QR code, the blank screen and the settings to the presentation window. */
@@ -173,9 +173,9 @@ function SpeakerHeader({
       {shown && keySteps.length > 0 && (
         <>
           <span>
-            Key step {countReachedKeySteps(shown)} of {keySteps.length}
+            Main step {countReachedKeySteps(shown)} of {keySteps.length}
           </span>
-          <span className={styles.pace}>Mode: {pace === 'keySteps' ? 'Key steps' : 'All messages'}</span>
+          <span className={styles.pace}>Mode: {pace === 'keySteps' ? 'Main steps' : 'All messages'}</span>
         </>
       )}
     </p>
@@ -235,7 +235,7 @@ function Notes({ shown, lecture }: ShownLectureProps) {
 /** A row with the key steps of the run, followed by the next item of the lecture. */
 function KeyStepOutline({ shown, lecture }: ShownLectureProps) {
   return (
-    <ol className={styles.line} aria-label="Key steps">
+    <ol className={styles.line} aria-label="Main steps">
       {buildSpeakerOutline(shown, lecture).map(({ name, tense, isStop }, i) => (
         <li key={i} data-tense={tense} data-stop={isStop} aria-current={tense === 'now' ? 'step' : undefined}>
           <span>
@@ -252,12 +252,12 @@ function NextPreview({ shown, lecture, name }: ShownLectureProps & { name: strin
   const screen = shown.ahead === undefined ? shown.position?.next : undefined
   return (
     <section className={styles.next} aria-label="Next">
-      <h2>{shown.position ? 'Next screen' : 'Next key step'}</h2>
+      <h2>{shown.position ? 'Next screen' : 'Next main step'}</h2>
       <div className={styles.coming}>
         {words !== undefined ? (
           <NarrationWithoutAriaLive sentence={parseKeyStepHeadline(words)} toneOf={plainTone} />
         ) : (
-          <p>{shown.position ? LECTURE_END_TITLE : 'There are no more key steps.'}</p>
+          <p>{shown.position ? LECTURE_END_TITLE : 'There are no more main steps.'}</p>
         )}
         {lecture !== undefined && screen !== undefined && (
           <div className={styles.ahead}>

@@ -1,5 +1,7 @@
 import { type LectureDocument, listLectureScreens } from '../../../engine/lecture/lecture.ts'
+import { PLAIN_NOTATION } from '../../../engine/record/notation.ts'
 import { findById } from '../../../engine/text/collections.ts'
+import { notationOf } from '../../../narration/notationOf.ts'
 import { parseKeyStepHeadline } from '../../../narration/story/keyStepClaims.ts'
 import { getVisibleRun } from '../../../store/activeLayer.ts'
 import {
@@ -131,6 +133,9 @@ function getPresentationState(): PresentationState {
   const visible = isRunPageOpen() ? getVisibleRun() : undefined
   const run = visible && getNarratedRun(visible, usePlayer.getState().targetStep)
   const ahead = run && findPathOfNextKeyStep(run)
+  const { writeSentence } = run ? notationOf(run.protocol, run.scenario) : PLAIN_NOTATION
+  const headline =
+    run && (currentViewHeadline(run, mainView.getState()) ?? currentKeyStepHeadline(run) ?? currentStoryHeadline(run))
   const state: PresentationState = {
     title: run?.scenario.title,
     link: getCurrentLink(),
@@ -141,9 +146,7 @@ function getPresentationState(): PresentationState {
     pace: usePlayer.getState().steppingMode,
     cursor: run?.cursor ?? 0,
     keySteps: run ? keyStepsOfRun(run) : [],
-    claim:
-      run &&
-      (currentViewHeadline(run, mainView.getState()) ?? currentKeyStepHeadline(run) ?? currentStoryHeadline(run)),
+    claim: headline && writeSentence(headline),
     isChanged: run !== undefined && run.cursor >= firstStepWithOutdatedHeadlines(run),
     position: undefined,
     questions: useQuestionStates.getState(),
@@ -167,7 +170,9 @@ function getPresentationState(): PresentationState {
     ahead: undefined,
     cursor,
     keySteps: keySteps.map(({ claim, question, notes }, step) => ({ step, definition: { claim, question, notes } })),
-    claim: pageKeyStep ? parseKeyStepHeadline(pageKeyStep.claim, run?.frame.addresses ?? []) : state.claim,
+    claim: pageKeyStep
+      ? writeSentence(parseKeyStepHeadline(pageKeyStep.claim, run?.frame.addresses ?? []))
+      : state.claim,
     isChanged: pageKeyStep === undefined && (state.isChanged || page?.kind === 'lab'),
     position: { id, screen, next: findAdjacentScreen(lecture, screen, 1) },
   }

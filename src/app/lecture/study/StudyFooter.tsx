@@ -38,7 +38,7 @@ import { warnBeforeRevealingAnswer } from './protectAnswers.ts'
 import { recordCurrentStop, useOpenLectureProgress, useSolvedTask } from './recordStudy.ts'
 import { ScrollDownButton } from './ScrollDownButton.tsx'
 import styles from './StudyFooter.module.css'
-import { listStudyStops, numberStudyScreen, type StudyStop } from './studyStops.ts'
+import { listStudyStops, type StudyStop } from './studyStops.ts'
 
 const HAS_LAB_VIEW: Record<StopKind, boolean> = { run: true, page: true, text: false, practice: true, pdf: false }
 
@@ -53,7 +53,6 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
   const stop = findLectureStopOfScreen(lecture, screen)
   const keyStep = findKeyStepOfScreen(lecture, screen)
   const index = stops.findIndex((other) => other.stop === stop)
-  const position = numberStudyScreen(stops, stop, screen.keyStep ?? 0)
   const solvedTask = useSolvedTask((solved) => solved.keyStep)
   const shownPath = useView(({ page }) => (page?.kind === 'practice' ? page.rest : undefined))
   const own = findOwnProblem(keyStep)
@@ -111,7 +110,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
         </IconButton>
         <IconButton
           className={transport.button}
-          label={isLive ? 'Pause or resume' : kind === 'task' ? 'Play to the end' : 'Replay this step'}
+          label={isLive ? 'Pause or resume' : kind === 'task' ? 'Play to the end' : 'Replay'}
           shortcut="Space"
           disabled={stop?.scenario === undefined && !isLive}
           onClick={() => runStepKey(' ')}
@@ -142,9 +141,11 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
               Item <b>{item.number}</b> of {items.length}
             </>
           )
+        ) : index < 0 ? (
+          'Optional step'
         ) : (
           <>
-            Screen <b>{position.number}</b> of {position.count}
+            Step <b>{index + 1}</b> of {stops.length}
           </>
         )}
       </p>
@@ -167,7 +168,7 @@ function FooterOfScreen({ lecture, screen }: { lecture: LectureDocument; screen:
         disabled={!items && stop && !HAS_LAB_VIEW[stop.kind]}
         onClick={items ? openOverviewOfStudiedLecture : openStudiedStopInLab}
       >
-        {items ? 'All items' : 'Open in the lab'}
+        {items ? 'All items' : 'Show all controls'}
         <ArrowRight size={15} />
       </Button>
     </section>

@@ -16,14 +16,6 @@ export function listStudyStops({ sections }: LectureDocument): StudyStop[] {
   )
 }
 
-/** Numbers a screen among all screens of `stops`, from 1. A stop outside the list counts only its own screens. */
-export function numberStudyScreen(stops: readonly StudyStop[], stop: LectureStop | undefined, keyStep: number) {
-  const index = stops.findIndex((other) => other.stop === stop)
-  if (index < 0) return { number: keyStep + 1, count: stop?.beats.length ?? 1 }
-  const countScreens = (some: readonly StudyStop[]) => some.flatMap((other) => other.stop.beats).length
-  return { number: countScreens(stops.slice(0, index)) + keyStep + 1, count: countScreens(stops) }
-}
-
 export type StudiedAnswer = ReturnType<typeof listStudiedAnswers>[number]
 
 /** Lists the student's first answers in the order of the lecture. An answer that no longer fits its question is omitted. */

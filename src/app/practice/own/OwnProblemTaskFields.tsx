@@ -1,7 +1,7 @@
 import { type ReactElement, useId } from 'react'
 import { withoutItem } from '../../../engine/text/collections.ts'
 import type { SolvedProblem } from '../../../problems/definition.ts'
-import { formatStudentAnswer } from '../../../problems/marking.ts'
+import { formatPartValue } from '../../../problems/marking.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { ProblemText } from '../ProblemText.tsx'
 import styles from './OwnProblem.module.css'
@@ -33,7 +33,7 @@ export function OwnProblemTaskFields({ problem, choices, onChange }: Props): Rea
       </div>
       <fieldset className={styles.parts}>
         <legend>Parts to ask, with their answers</legend>
-        {problem.parts.map(({ label, expected }, i) => (
+        {problem.parts.map((part, i) => (
           <div key={i}>
             <label className={styles.check}>
               <input
@@ -42,11 +42,11 @@ export function OwnProblemTaskFields({ problem, choices, onChange }: Props): Rea
                 onChange={({ target }) => ask(target.checked ? [...asked, i + 1] : withoutItem(asked, i + 1))}
               />
               <span>
-                <ProblemText text={label} />: <b>{formatStudentAnswer(expected)}</b>
+                <ProblemText text={part.label} />: <b>{formatPartValue(part)}</b>
               </span>
             </label>
             {problem.parts.length > 1 && (
-              <Button weight="quiet" aria-label={`Only this: ${label}`} onClick={() => ask([i + 1])}>
+              <Button weight="quiet" aria-label={`Only this: ${part.label}`} onClick={() => ask([i + 1])}>
                 Only this
               </Button>
             )}

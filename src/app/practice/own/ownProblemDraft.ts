@@ -1,13 +1,10 @@
-import type { LectureStopWithOptionalId } from '../../../engine/lecture/lectureIds.ts'
 import { OWN_PROBLEM_LIMITS, type OwnProblem } from '../../../engine/lecture/ownProblem.ts'
-import { createRecord, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
 import { invalidInputResult, type ParsedInput } from '../../../engine/text/parsedInput.ts'
-import type {
-  ExerciseDefinition,
-  ExerciseType,
-  ProblemFieldTexts,
-  SolvedProblem,
-} from '../../../problems/definition.ts'
+import type { ProblemFieldTexts, SolvedProblem } from '../../../problems/definition.ts'
+
+/** How a lecture shows a problem: as its worked solution, as a run with key steps, or as a question for the class. */
+export type ProblemUse = 'solution' | 'run' | 'question'
 
 /** How the teacher changes a problem's task. It is kept while the values, and with them the parts, change. */
 export interface TaskChoices {
@@ -20,10 +17,6 @@ export interface TaskChoices {
 /** Returns the numbers of the asked parts that the problem has. */
 export const listAskedParts = (problem: SolvedProblem, { parts }: TaskChoices): number[] =>
   inclusiveIntegerRange(1, problem.parts.length).filter((number) => parts?.includes(number) ?? true)
-
-/** Leaves out the texts that are not fields, such as the mode of the "Own values" page. */
-export const selectFieldTexts = ({ fields }: ExerciseDefinition, texts: ProblemFieldTexts): ProblemFieldTexts =>
-  createRecord(Object.keys(fields), (name) => texts[name] ?? '')
 
 export function createOwnProblem(
   values: ProblemFieldTexts,
@@ -42,10 +35,3 @@ export function createOwnProblem(
   }
   return { ok: true, value }
 }
-
-export const createOwnProblemStop = ({ id, title }: ExerciseType, own: OwnProblem): LectureStopWithOptionalId => ({
-  kind: 'practice',
-  title,
-  practice: id,
-  beats: [{ kind: 'problem', at: '', claim: title, check: [], own_problem: own }],
-})

@@ -1,5 +1,6 @@
 import { useMemo } from 'react'
 import { isNodeCrashed } from '../../../engine/kernel/world.ts'
+import { writeInNotation } from '../../../protocols/dht/notation.ts'
 import { outcomeTableOf } from '../../../store/session/conclusionOf.ts'
 import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { HeldChildren } from '../../../ui/stage/HeldChildren.ts'
@@ -52,7 +53,7 @@ export function ChordAside({ scene, opened, onPointAtFingers }: ChordAsideProps)
   const wrongAnswer = useMemo(() => findCurrentWrongLookupResult(frame), [frame])
   const warning = wrongAnswer && (
     <p className={styles.wrong} role="status" data-wrong-answer={wrongAnswer.key}>
-      {describeWrongLookup(wrongAnswer)}
+      {writeInNotation(describeWrongLookup(wrongAnswer), scenario.config.notation)}
     </p>
   )
   if (aside === undefined) return warning && <div className={styles.notice}>{warning}</div>

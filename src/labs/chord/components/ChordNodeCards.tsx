@@ -5,6 +5,7 @@ import { emptyChordState } from '../../../protocols/chord/state.ts'
 import type { DisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { findNodeThatRuns } from '../../../scene/frameFocus.ts'
 import { useChosenNode, useView } from '../../../store/view.ts'
+import { useNotation } from '../../../ui/narration/useNotation.ts'
 import { getOldAndNewStoredKeys } from '../../dht/storedKeyChange.ts'
 import { formatIdList } from '../layout/formatIdList.ts'
 import type { RingAsideLayout } from '../layout/stageLayout.ts'
@@ -36,7 +37,10 @@ export function ChordNodeCards({ slots, frame, focus, bits, aside }: ChordNodeCa
   const { cardSize: size, isBelowRing } = aside
   const select = useView((view) => view.select)
   const selected = useChosenNode()
-  const isLong = String(2 ** bits - 1).length > MAX_DIGITS[size]
+  const notation = useNotation()
+  // Only a compact card lacks the space for the letter of a notation.
+  const widest = size === 'compact' ? notation.formatNode(2 ** bits - 1) : String(2 ** bits - 1)
+  const isLong = widest.length > MAX_DIGITS[size]
   return (
     <div className={`${styles.cards} ${styles[size]} ${isLong ? styles.long : ''}`}>
       {slots.map((id, slot) => {
@@ -58,7 +62,7 @@ export function ChordNodeCards({ slots, frame, focus, bits, aside }: ChordNodeCa
             data-card={id}
           >
             <span className={styles.head}>
-              Node {id}
+              Node {notation.formatNode(id)}
               <small>{!exists ? 'will join' : status !== 'member' ? status : isRunning && 'runs this step'}</small>
             </span>
             {CHORD_POINTER_NAMES.map((name) => (
@@ -66,7 +70,7 @@ export function ChordNodeCards({ slots, frame, focus, bits, aside }: ChordNodeCa
                 {POINTER_LABELS[name][size === 'compact' ? 1 : 0]}
                 <b className={state[name] === null ? styles.nil : undefined}>
                   {renderSuccessorOrPredecessor(node, name, (pointer) =>
-                    markCrashedNodes(formatNodeIdOrNil(pointer), frame),
+                    markCrashedNodes(formatNodeIdOrNil(pointer, notation), frame),
                   )}
                   {name === 'successor' && <FurtherSuccessors {...node} frame={frame} isCompact={size === 'compact'} />}
                 </b>
@@ -83,12 +87,13 @@ export function ChordNodeCards({ slots, frame, focus, bits, aside }: ChordNodeCa
 /** A compact card has space for four keys only without commas, and with the key's symbol as the label of a long list. */
 function KeyRow({ id, state, focus, isCompact }: ChordNodeAtDisplayedStep & { isCompact: boolean }) {
   const { before, after, all } = getOldAndNewStoredKeys(focus, id, state.keys)
+  const { formatKey } = useNotation()
   const count = Object.keys(after).length
   const separator = isCompact ? ' ' : ', '
-  const { length } = all.join(separator)
+  const { length } = all.map(formatKey).join(separator)
   const isCounted = length > MAX_LIST_LENGTH[isCompact ? 'compactKeys' : 'keys']
   const list = all.map((key, i) => {
-    const text = i < all.length - 1 ? `${key}${separator}` : key
+    const text = `${formatKey(key)}${i < all.length - 1 ? separator : ''}`
     return key in after ? text : <s key={key}>{text}</s>
   })
   return (
@@ -107,7 +112,9 @@ function FurtherSuccessors({
   frame,
   ...node
 }: ChordNodeAtDisplayedStep & { isCompact: boolean; frame: ChordFrame }) {
-  const { before, after, changed } = getOldAndNewSuccessorList(node)
+  const { formatNode } = useNotation()
+  const { changed, ...lists } = getOldAndNewSuccessorList(node)
+  const [before, after] = [lists.before.map(formatNode), lists.after.map(formatNode)]
   // A changed successor also shows its old value and an arrow, and has a highlight of its own.
   const isFirstNew = before[0] !== after[0]
   const first = isFirstNew ? `${before[0] ?? 'nil'} → ${after[0]}` : String(after[0])
@@ -121,8 +128,8 @@ function FurtherSuccessors({
 
 /** Marks the identifiers of crashed nodes, so that a dangling pointer is visible on its card. */
 const markCrashedNodes = (text: string, frame: ChordFrame): ReactNode =>
-  text.split(/(\d+)/).map((part, i) =>
-    i % 2 === 1 && isNodeCrashed(frame, Number(part)) ? (
+  text.split(/(\w*\d)/).map((part, i) =>
+    i % 2 === 1 && isNodeCrashed(frame, Number(part.replace(/\D/, ''))) ? (
       <span key={i} className={styles.crashed} data-crashed>
         {part}
       </span>

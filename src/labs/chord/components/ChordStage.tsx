@@ -7,6 +7,7 @@ import { useCamera } from '../../../store/cameraStore.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
 import { FigureSpaceContext } from '../../../ui/marks/FigureHtmlBox.tsx'
+import { useNotation } from '../../../ui/narration/useNotation.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { SummaryCardContainer } from '../../../ui/stage/SummaryCardContainer.tsx'
@@ -50,6 +51,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const { config } = scenario
   const stage = useStage(useMemo(() => listChordToggles(config), [config]))
   const input = useSceneInput(opened, stage, frame)
+  const { write, writeWithNames } = useNotation()
   const camera = useCamera((store) => store.camera)
   const isStatePaneOpen = useSidebar(({ pane }) => pane === 'State')
   const [shownPaths] = useVisibleLookupPaths()
@@ -97,7 +99,10 @@ function Stage({ opened }: { opened: ChordRun }) {
       views={['Ring', ['Key ranges', 'ownership'], ['Successors', 'pointers']]}
       figureClass={`${isMovable ? styles.movable : ''} ${viewport.box ? styles.zoomed : ''} ${hasFingerRuler(shapes.measurements) ? styles.jump : ''}`}
       subject={scene.subject}
-      label={`Ring of ${formatWithSeparators(ids.length)} nodes${newcomer ? `; node ${newcomer.id} has not joined yet` : ''}`}
+      label={write(
+        `Ring of ${formatWithSeparators(ids.length)} nodes${newcomer ? `; node ${newcomer.id} has not joined yet` : ''}`,
+      )}
+      menuTitle={(id) => writeWithNames(`Node ${id}`)}
       ids={ids}
       moment={moment}
       overlay={<PartitionOutlines stage={stage} frame={frame} />}

@@ -1,6 +1,7 @@
 import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { useNotation } from '../../../ui/narration/useNotation.ts'
 import type { VisibleLookupPaths } from '../model/lookupComparison.ts'
 import {
   type ChordLookupProgress,
@@ -30,9 +31,10 @@ interface LookupComparisonPanelProps {
  */
 export function LookupPathComparisonPanel({ comparison, frame, scenario }: LookupComparisonPanelProps) {
   const { lookups, from, key } = comparison
+  const { write, formatNode } = useNotation()
   const { mode } = scenario.config
   return (
-    <section className={styles.panel} aria-label={`Lookups of key ${key} from node ${from}`}>
+    <section className={styles.panel} aria-label={write(`Lookups of key ${key} from node ${from}`)}>
       <div className={styles.paths}>
         {lookups.length === 2 && <PathSwitch lookups={lookups} />}
         {lookups.map((lookup) => (
@@ -47,14 +49,14 @@ export function LookupPathComparisonPanel({ comparison, frame, scenario }: Looku
               <svg className={styles.line} viewBox="0 0 22 8" aria-hidden="true">
                 <path className={styles[getLookupLineStyle(comparison, lookup)]} d="M0 4H22" />
               </svg>
-              {formatLookupProgress(lookup)}
+              {write(formatLookupProgress(lookup))}
             </p>
             <LookupPath path={lookup.path} />
           </div>
         ))}
         {mode === 'iterative' && (
           <p className={styles.mode} data-iterative={from}>
-            Iterative lookup: node {from} itself contacts each node on the path.
+            Iterative lookup: node {formatNode(from)} itself contacts each node on the path.
           </p>
         )}
       </div>
@@ -91,6 +93,7 @@ function PathSwitch({ lookups }: { lookups: readonly ChordLookupProgress[] }) {
 
 /** Lists the nodes on a lookup's path. The middle of a long path is left out. */
 function LookupPath({ path }: { path: readonly DhtId[] }) {
+  const { formatNode } = useNotation()
   const isTruncated = path.length > HEAD_NODES + TAIL_NODES + 1
   const first = isTruncated ? path.slice(0, HEAD_NODES) : path
   const last = isTruncated ? path.slice(-TAIL_NODES) : []
@@ -101,7 +104,7 @@ function LookupPath({ path }: { path: readonly DhtId[] }) {
     </li>
   )
   return (
-    <ol className={styles.route} aria-label={path.join(', ')}>
+    <ol className={styles.route} aria-label={path.map(formatNode).join(', ')}>
       {first.map(renderNode)}
       {isTruncated && <li className={styles.more}>{path.length - HEAD_NODES - TAIL_NODES} more</li>}
       {last.map((id, i) => renderNode(id, path.length - TAIL_NODES + i))}

@@ -10,6 +10,7 @@ import type {
 } from '../../../protocols/chord/messages.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from '../../../protocols/chord/settings.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { formatKeyId } from '../../../protocols/dht/notation.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { mainView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
@@ -66,7 +67,7 @@ function isSuccessorReachable(node: DhtId, world: ChordFrame): boolean {
 function listLookupItems(node: DhtId, frame: ChordFrame, scenario: ChordScenario): MenuItem[] {
   const lookup = findLookupToVary(frame, scenario.config.bits)
   if (lookup === undefined || frame.state(node)?.successor === null) return []
-  const hint = `Start a lookup of key ${lookup.key} at this node`
+  const hint = `Start a lookup of key ${formatKeyId(lookup.key, scenario.config.notation)} at this node`
   return [
     createRepeatLookupItem(node, lookup.key, frame, scenario) ??
       createLookupItem('Look up from here', hint, { ...lookup, from: node }),
@@ -103,7 +104,12 @@ function createRepeatLookupItem(
   const { routing = chordSettingsOf(scenario).routing } = latest
   const other: ChordRoutingMethod = routing === 'finger' ? 'successor' : 'finger'
   const hint = 'Compare how many hops the lookup takes with finger tables and with successors only'
-  return createLookupItem(`Look up key ${key} with ${other}s`, hint, { do: 'lookup', key, from: node, routing: other })
+  return createLookupItem(`Look up key ${formatKeyId(key, scenario.config.notation)} with ${other}s`, hint, {
+    do: 'lookup',
+    key,
+    from: node,
+    routing: other,
+  })
 }
 
 /** Returns the most common node actions, which the inspector shows as buttons. */

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react'
 import { findFieldChangeInCurrentStep } from '../../../scene/frameFocus.ts'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
-import { formatNodeIdOrNil } from '../model/nodeText.ts'
 import type { ChordPointerName } from '../model/pointerChanges.ts'
 import type { ChordNodeAtDisplayedStep } from '../model/successorLists.ts'
 
@@ -9,7 +8,7 @@ import type { ChordNodeAtDisplayedStep } from '../model/successorLists.ts'
 export function renderSuccessorOrPredecessor(
   { id, state, focus }: ChordNodeAtDisplayedStep,
   name: ChordPointerName,
-  render: (pointer: unknown) => ReactNode = formatNodeIdOrNil,
+  render: (pointer: unknown) => ReactNode,
 ): ReactNode {
   const change = findFieldChangeInCurrentStep(focus, id, name)
   return change ? <ValueDiff before={render(change.before)} after={render(change.after)} /> : render(state[name])

@@ -1,4 +1,5 @@
 import { range } from 'd3-array'
+import type { Notation } from '../../../engine/record/notation.ts'
 import { isPointInBounds } from '../../../scene/graphics/camera.ts'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
@@ -73,14 +74,14 @@ export function placeRingCaptions(
   captions: readonly CaptionOptions[],
   { rects, lines }: CaptionObstacles,
 ): RingCaption[] {
-  const { sizes, bounds } = layout
+  const { sizes, bounds, notation } = layout
   const placer = new LabelPlacer(rects)
   const clearances: PixelRect[] = []
   const crossesLine = (rect: PixelRect, isOwn: (line: readonly Point[]) => boolean) =>
     lines.some((line) => !isOwn(line) && line.some((point) => rectContains(rect, point)))
 
   function* listCandidates(options: CaptionOptions) {
-    for (const option of options) {
+    for (const option of notation ? options.flatMap((one) => writeCaption(one, notation)) : options) {
       const { text, heading = '', isMessage, line, sideMargin } = option
       if (text === '') continue
       const size = sizes[option.size ?? 'text']
@@ -111,6 +112,14 @@ export function placeRingCaptions(
     if (clearance) clearances.push(padRect(rect, clearance))
     return { text, heading, tone, isMessage, size, rect, isOnLine: line !== undefined && gap === undefined }
   })
+}
+
+/** A node's or key's name appears only where it fits: in the caption's line, or else above that line. */
+function writeCaption(option: CaptionOption, { write, writeWithNames }: Notation): CaptionOption[] {
+  const written = { ...option, text: write(option.text), heading: option.heading && write(option.heading) }
+  const [, name, id] = /^(?:node|key) (.+) = (\w+)$/.exec(writeWithNames(option.text)) ?? []
+  if (name === undefined || option.heading) return [written]
+  return [{ ...option, text: `${name} = ${id}`, size: 'text' }, { ...written, heading: name }, written]
 }
 
 function listCentersAround(

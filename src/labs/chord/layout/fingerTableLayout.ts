@@ -57,6 +57,7 @@ export function layOutFingerTable(
   table: FingerTableModel,
   { width, height }: Size,
   hasIntervals = true,
+  hasNodePrefix = false,
 ): FingerTableLayout {
   const bits = table.rows.length
   const digits = String(2 ** bits - 1).length
@@ -66,19 +67,20 @@ export function layOutFingerTable(
   const lines = mergeRows(table, isLong ? 0 : maxRows)
   const rowHeight = Math.min(isLong ? ROW_HEIGHT.merged : ROW_HEIGHT.max, Math.floor(space / lines.length))
   const idWidth = digits * DIGIT_WIDTH
+  const prefixWidth = hasNodePrefix ? DIGIT_WIDTH : 0
   // A changed entry shows "old → new" and needs a wider column. If identifiers are short, reserve that width even
   // without a change, so that the columns do not move between steps.
   const hasKey = table.soughtKey !== undefined
   const hasChange = table.rows.some(isFingerChanged) || (digits <= 4 && !hasKey)
   const choice = (hasSums: boolean, hasDetails: boolean) => {
     const startWidth = hasSums ? 2 * idWidth + 110 : Math.max(52, idWidth + 12)
-    const nodeWidth = Math.max(46, idWidth + 14)
+    const nodeWidth = Math.max(46, idWidth + 14) + prefixWidth
     // The first two widths do not depend on the step, so that the columns hold still when a search begins.
     const spare = Math.max(0, width - INDEX_WIDTH - startWidth - nodeWidth - RESULT_WIDTH)
     const columns: FingerTableLayout['columns'][number][] = [
       { name: 'index', width: INDEX_WIDTH },
       { name: 'start', width: startWidth + spare / 2 },
-      { name: 'node', width: hasChange ? 2 * idWidth + 36 : nodeWidth },
+      { name: 'node', width: hasChange ? 2 * (idWidth + prefixWidth) + 36 : nodeWidth },
     ]
     if (hasDetails)
       columns.push(
@@ -94,7 +96,7 @@ export function layOutFingerTable(
   // An empty table would fit in one merged row, but that row would hide the starts.
   if (fitting !== undefined && Math.min(rowHeight, space / 2) >= ROW_HEIGHT.min)
     return { shape: 'rows', lines, rowHeight, ...fitting }
-  return stripLayout(table, width, idWidth + 10)
+  return stripLayout(table, width, idWidth + prefixWidth + 10)
 }
 
 function stripLayout(table: FingerTableModel, width: number, cellWidth: number): FingerTableLayout {

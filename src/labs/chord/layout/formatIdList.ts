@@ -8,7 +8,7 @@ const SEPARATOR_LENGTH = 2
  * Formats as many identifiers as fit in `maxLength` characters, but at least one: "15, 20, 32 …". Returns "nil" for an
  * empty list.
  */
-export function formatIdList(list: readonly DhtId[], maxLength: number): string {
+export function formatIdList(list: readonly (DhtId | string)[], maxLength: number): string {
   if (list.length === 0) return 'nil'
   const shown = countItemsThatFitWidth(
     list.map((id) => String(id).length + SEPARATOR_LENGTH),

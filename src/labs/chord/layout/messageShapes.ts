@@ -1,3 +1,4 @@
+import { PLAIN_NOTATION } from '../../../engine/record/notation.ts'
 import type { MessageRecord } from '../../../engine/record/step.ts'
 import {
   type ChordMessage,
@@ -191,8 +192,9 @@ export function layOutChordMessages(
     // A deep curve would double back along the hop that brought the request.
     const isForwarded = message.kind === 'query' && message.query.operation && message.query.path.length > 1
     const curvatures = RING_MESSAGE_CURVATURES.slice(0, isForwarded && layout.radius > 200 ? 2 : undefined)
-    const fullLabel = formatChordMessageLabel(message)
-    const label = fullLabel.length <= maxLabelLength ? fullLabel : formatShortChordMessageLabel(message)
+    const { write } = layout.notation ?? PLAIN_NOTATION
+    const fullLabel = write(formatChordMessageLabel(message))
+    const label = fullLabel.length <= maxLabelLength ? fullLabel : write(formatShortChordMessageLabel(message))
     const keepsName = message.kind === 'query' && layout.radius >= MIN_RADIUS_FOR_NAMES
     const besidePath = ringPointAtId(layout, ringIdAtPoint(layout, pointOnCurve(curveAt(0), 0.5)))
     const clearances = [curveAt(RING_MESSAGE_CURVATURES[2]).to, besidePath].map((at) => ({

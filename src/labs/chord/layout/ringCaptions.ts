@@ -32,6 +32,7 @@ import {
 import type { FingerArrow } from './fingerArrows.ts'
 import type { RingKeyShape } from './keyShapes.ts'
 import type { CompletedHopArrow } from './messageShapes.ts'
+import type { RingNodeShape } from './nodeShapes.ts'
 import { squareAroundRingNode } from './nodeShapes.ts'
 import type { RingPointerArrow } from './pointerArrows.ts'
 import type { IdentifierMarker, MeasuringArc } from './ringMeasurements.ts'
@@ -86,6 +87,11 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
   const sector = interval?.tone === 'failed' ? undefined : interval
   // Among several markers, the key's marker names a distance, so the key still needs its own label.
   const unmarkedKeys = keys.filter(({ key }) => !(pinned[0]?.tone === 'key' && pinned[0].id === key))
+  const hasName = (text: string) => layout.notation?.writeWithNames(text) !== layout.notation?.write(text)
+  const namedKeys = layout.notation
+    ? unmarkedKeys.filter(({ key, tone }) => tone !== 'target' && tone !== 'identifier' && hasName(`key ${key}`))
+    : []
+  const namedNodes = layout.notation ? shapes.nodes.filter(({ id }) => hasName(`node ${id}`)) : []
   const hasScale = areRingNodesDrawnAsDots(viewport.snapshot.ids.length) && layout.radius >= MIN_RADIUS_FOR_SCALE
 
   const captions = [
@@ -96,7 +102,13 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
     ...hops.map((hop) => labelHop(hop, route.length <= MAX_CAPTIONS_OF_A_KIND)),
     ...fingers.map((finger) => labelFinger(finger, layout)),
     ...CHORD_POINTER_NAMES.map((kind) => labelPointerKind(kind, shapes)),
-    ...labelKeysOfStep(unmarkedKeys, layout, interval !== undefined && layout.radius < MIN_RADIUS_FOR_ALL_KEYS),
+    ...namedKeys.map((shape) => labelKeyWithNoun(shape, layout)),
+    ...labelKeysOfStep(
+      withoutItems(unmarkedKeys, namedKeys),
+      layout,
+      interval !== undefined && layout.radius < MIN_RADIUS_FOR_ALL_KEYS,
+    ),
+    ...namedNodes.map(labelNamedNode),
     runChanges ? explainChangedPointers(runChanges, layout) : [],
     ...unpinned.map((marker) => labelMarker(marker, layout)),
     warnOfDistortion(layout),
@@ -120,7 +132,9 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
     // The caption of another finger must not seem to belong to the new one.
     ...fingers.flatMap(({ tone, curve }) => (tone === 'new' ? rectsAlongCurve(curve, 8) : [])),
     ...paths.map(({ numberAt }) => rectCenteredAt(numberAt, 22)),
-    ...replicas.map(({ at, key }) => rectCenteredAt(at, 2 * estimateTextWidth(`${key}0`, 14), 16)),
+    ...replicas.map(({ at, key }) =>
+      rectCenteredAt(at, 2 * estimateTextWidth(`${layout.notation?.formatKey(key) ?? key}0`, 14), 16),
+    ),
   ]
   return placeRingCaptions(layout, captions, { rects, lines })
 }
@@ -235,15 +249,16 @@ function labelPointerKind(kind: ChordPointerName, { pointers, viewport, interval
   })
 }
 
-function labelKeyByNumber({ key, at, tone }: RingKeyShape, layout: RingLayout): CaptionOption {
+function labelKeyByNumber({ key, at, tone }: RingKeyShape, layout: SizedRingLayout): CaptionOption {
   const isLost = tone === 'unavailable'
   // Beside a node, the caption needs to move a little along the ring.
   const { x, y } = unitVectorTowardRingId(layout, key)
   const anchors = [0, 6, -6, 12, -12].map((shift) => ({ x: at.x - shift * y, y: at.y + shift * x }))
-  return { text: `${key}`, tone: isLost ? 'failed' : 'key', size: 'smallText', anchors, gap: 11, isInward: isLost }
+  const text = layout.notation?.formatKey(key) ?? `${key}`
+  return { text, tone: isLost ? 'failed' : 'key', size: 'smallText', anchors, gap: 11, isInward: isLost }
 }
 
-function labelTargetKey(shape: RingKeyShape, layout: RingLayout): CaptionOptions {
+function labelTargetKey(shape: RingKeyShape, layout: SizedRingLayout): CaptionOptions {
   const short = labelKeyByNumber(shape, layout)
   return [
     { ...short, text: `key ${shape.key}`, size: 'largeText', gap: 14 },
@@ -251,16 +266,23 @@ function labelTargetKey(shape: RingKeyShape, layout: RingLayout): CaptionOptions
   ]
 }
 
+function labelKeyWithNoun(shape: RingKeyShape, layout: SizedRingLayout): CaptionOptions {
+  const short = labelKeyByNumber(shape, layout)
+  return [{ ...short, text: `key ${shape.key}` }, short]
+}
+
+const labelNamedNode = ({ id, at, radius }: RingNodeShape): CaptionOptions =>
+  [6, 24].map((gap) => ({ text: `node ${id}`, tone: 'muted', size: 'smallText', anchors: [at], gap: radius + gap }))
+
 /** Only the topmost key has its noun. In a crowded sector, one example represents the unchanged keys. */
 function labelKeysOfStep(keys: readonly RingKeyShape[], layout: SizedRingLayout, isCrowded: boolean): CaptionOptions[] {
   const named = keys.filter(({ tone }) => tone === 'plain' || tone === 'inFlight' || tone === 'unavailable')
   if (named.length > MAX_CAPTIONS_OF_A_KIND) return []
   const sorted = sort(named, ({ at }) => at.y)
   const examples = sorted.filter(({ tone }) => isCrowded && tone === 'plain')
-  const captions = withoutItems(sorted, examples).map((shape, i) => {
-    const short = labelKeyByNumber(shape, layout)
-    return i === 0 ? [{ ...short, text: `key ${shape.key}` }, short] : [short]
-  })
+  const captions = withoutItems(sorted, examples).map((shape, i) =>
+    i === 0 ? labelKeyWithNoun(shape, layout) : [labelKeyByNumber(shape, layout)],
+  )
   return [...captions, examples.map((shape) => labelBesideKey(shape, layout))]
 }
 

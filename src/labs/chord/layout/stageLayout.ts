@@ -1,3 +1,4 @@
+import { chordNotationOf } from '../../../narration/chord/notation.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import type { PixelBounds } from '../../../scene/graphics/camera.ts'
 import { viewportBounds } from '../../../scene/graphics/camera.ts'
@@ -29,7 +30,7 @@ export interface ChordStageLayout {
 
 /** The parts of a run that affect the layout. None of them depends on the messages of a step. */
 export interface ChordStageContent {
-  readonly config: Pick<ChordConfig, 'bits' | 'virtualNodes' | 'replicas'>
+  readonly config: Pick<ChordConfig, 'notation' | 'bits' | 'virtualNodes' | 'replicas'>
   readonly hasDots: boolean
   /** All nodes of the run, so that no node moves when another joins. */
   readonly nodes?: readonly number[]
@@ -100,7 +101,10 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
   const needed = Math.max(forArcs, OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks])
   const above = content.hasDots || lettered ? needed : Math.min(needed, MAX_MARGIN_SHARE * height)
   // With replication, a node has its keys beside it, and each key has a diamond before its label.
-  const label = (replicas > 1 ? 54 : lettered ? 48 : 20) + estimateTextWidth(String(2 ** bits), 15)
+  const notation = chordNotationOf(content.config)
+  const label =
+    (replicas > 1 ? 54 : lettered ? 48 : 20) +
+    estimateTextWidth(notation?.formatNode(2 ** bits) ?? String(2 ** bits), 15)
   const beside = Math.max(OUTSIDE_RING[isNarrowBox(textSpace) ? 'besideIfNarrow' : 'beside'], label)
   const radius = clamp(height / 2 - above, 44, width / 2 - beside)
   // The arrows that the cards describe often fill the space next to the cards, so the ring leaves more space there.
@@ -121,6 +125,7 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
     bounds,
     lettered,
     spread,
+    ...(notation && { notation }),
   }
 
   const spare = bounds.right - MARGIN.wide - (x + radius + beside)

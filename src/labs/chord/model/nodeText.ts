@@ -1,14 +1,20 @@
+import { type Notation, PLAIN_NOTATION } from '../../../engine/record/notation.ts'
 import type { ChordState } from '../../../protocols/chord/messages.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import type { NodeChipStyle } from '../../../ui/narration/NodeChip.tsx'
 import type { RingNodeStatus } from './ringSnapshot.ts'
 
 /** Formats the range of keys between a node's predecessor and the node, such as "45 to 58" (CS162 slide 10). */
-export function formatOwnedKeyRange(id: DhtId, state: ChordState, size: number): string {
+export function formatOwnedKeyRange(
+  id: DhtId,
+  state: ChordState,
+  size: number,
+  { formatKey }: Notation = PLAIN_NOTATION,
+): string {
   if (state.predecessor === null) return 'unknown'
   if (state.predecessor === id) return 'all keys'
   const first = (state.predecessor + 1) % size
-  return first === id ? `${id}` : `${first} to ${id}`
+  return first === id ? formatKey(id) : `${formatKey(first)} to ${formatKey(id)}`
 }
 
 export function chipStyleForRingNodeStatus(status: RingNodeStatus): NodeChipStyle {
@@ -17,6 +23,6 @@ export function chipStyleForRingNodeStatus(status: RingNodeStatus): NodeChipStyl
 }
 
 /** Formats the value of a pointer, which is an identifier or null. */
-export function formatNodeIdOrNil(pointer: unknown): string {
-  return typeof pointer === 'number' ? String(pointer) : 'nil'
+export function formatNodeIdOrNil(pointer: unknown, { formatNode }: Notation): string {
+  return typeof pointer === 'number' ? formatNode(pointer) : 'nil'
 }

@@ -3,6 +3,7 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { useSelectedNode } from '../../../ui/hooks/useSelectedNode.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { useNotation } from '../../../ui/narration/useNotation.ts'
 import { usePageBox } from '../../../ui/page/pageBox.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { EmptyInspector, InspectorField, NodeInspector } from '../../../ui/panes/NodeInspector.tsx'
@@ -36,6 +37,7 @@ function NodePane({ frame, scenario }: ChordRun) {
   const { config } = scenario
   // In a small box, the stage has no space for the lookup statistics, so the inspector shows them.
   const hasStatistics = usePageBox(({ width, height }) => width < 600 || (height < 550 && width < 1200))
+  const notation = useNotation()
   const id = useSelectedNode() as DhtId | undefined
   const state = id === undefined ? undefined : frame.state(id)
   if (id === undefined || state === undefined) {
@@ -47,7 +49,7 @@ function NodePane({ frame, scenario }: ChordRun) {
     <NodeInspector
       address={id}
       tone={chipStyleForRingNodeStatus(getRingNodeStatus(frame, id))}
-      title={`Node ${id}`}
+      title={notation.writeWithNames(`Node ${id}`)}
       actions={getChordInspectorActions(id, frame)}
       below={
         hasStatistics && (
@@ -67,7 +69,7 @@ function NodePane({ frame, scenario }: ChordRun) {
       </InspectorField>
       {config.successors > 1 && <SuccessorListFields {...node} />}
       <InspectorField title="Key range" name="owns">
-        {formatOwnedKeyRange(id, state, 2 ** config.bits)}
+        {formatOwnedKeyRange(id, state, 2 ** config.bits, notation)}
       </InspectorField>
       <InspectorField title="Stored keys" name="keys">
         <StoredKeyList id={id} keys={state.keys} formatTooltip={formatKeysForMessageLabel} focus={focus} />

@@ -1,5 +1,6 @@
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
+import { useNotation } from '../../../ui/narration/useNotation.ts'
 import pane from '../../../ui/panes/NodeInspector.module.css'
 import { InspectorField } from '../../../ui/panes/NodeInspector.tsx'
 import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
@@ -19,18 +20,20 @@ const OVERFLOW_WIDTH_px = 80
 /** Shows a node's successor list (nearest first) with its changes, and the parts from which stabilize() built it. */
 export function SuccessorListFields(node: ChordNodeAtDisplayedStep) {
   const { before, after, changed } = getOldAndNewSuccessorList(node)
+  const { formatNode } = useNotation()
+  const formatList = (ids: readonly DhtId[]) => formatIdList(ids.map(formatNode), MAX_DIFF_LENGTH)
   const pieces = findPartsOfNewSuccessorList(node.focus, node.id, after)
-  const shown = countItemsThatFitWidth(after.map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
+  const shown = countItemsThatFitWidth(after.map(formatNode).map(chipWidth), LIST_WIDTH_px, OVERFLOW_WIDTH_px)
   return (
     <>
       <InspectorField
         title="Successor list"
         name="successors"
         wraps
-        hint={`Successor list: ${after.join(', ') || 'empty'}`}
+        hint={`Successor list: ${after.map(formatNode).join(', ') || 'empty'}`}
       >
         {changed ? (
-          <ValueDiff before={formatIdList(before, MAX_DIFF_LENGTH)} after={formatIdList(after, MAX_DIFF_LENGTH)} />
+          <ValueDiff before={formatList(before)} after={formatList(after)} />
         ) : (
           <>
             {after.slice(0, shown).map((one, i) => (
@@ -47,8 +50,8 @@ export function SuccessorListFields(node: ChordNodeAtDisplayedStep) {
           <span className={pane.none}>–</span>
         ) : (
           <>
-            <b>{pieces.own.join(', ')}</b> + <b>{formatIdList(pieces.list, MAX_DIFF_LENGTH)}</b>{' '}
-            <small className={pane.none}>(node {pieces.from}’s list)</small>
+            <b>{pieces.own.map(formatNode).join(', ')}</b> + <b>{formatList(pieces.list)}</b>{' '}
+            <small className={pane.none}>(node {formatNode(pieces.from)}’s list)</small>
           </>
         )}
       </InspectorField>
@@ -57,6 +60,6 @@ export function SuccessorListFields(node: ChordNodeAtDisplayedStep) {
 }
 
 /** Returns the width of a node's chip and the gap after it, in pixels. */
-function chipWidth(id: DhtId): number {
-  return 8 + Math.max(23, 9 + 8.2 * String(id).length)
+function chipWidth(label: string): number {
+  return 8 + Math.max(23, 9 + 8.2 * label.length)
 }

@@ -1,25 +1,25 @@
+import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { useRunWithoutCursor } from '../../../store/session/session.ts'
 import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { DelayAndSeedFields } from '../../dht/DelayAndSeedFields.tsx'
+import { SystemSettings } from '../../SystemSettings.tsx'
 import { useChordScenario } from '../typedRun.ts'
 import { ChordProtocolFields } from './ChordProtocolFields.tsx'
-import { IdentifierBitsStepper } from './IdentifierBitsStepper.tsx'
+import { createRingSettings } from './ringSettings.ts'
 
 /** The settings of a Chord scenario. Each change runs the scenario again. */
 export function ChordParameterControls() {
   const scenario = useChordScenario()
-  if (scenario === undefined) return null
+  const run = useRunWithoutCursor()
+  if (scenario === undefined || run === undefined) return null
+  const system = createRingSettings(scenario, run.recording.addressesAt(0) as readonly DhtId[])
   return (
     <>
+      <SystemSettings system={system} scenario={scenario} mainFields={['rule']} />
       <ChordProtocolFields config={scenario.config} />
       <SecondarySettings>
         <DelayAndSeedFields latency={scenario.network.latency_ms} />
       </SecondarySettings>
     </>
   )
-}
-
-/** For a page without `RingNodesAndBitsForm`, which normally sets the number of identifier bits. */
-export function ChordBitsControl() {
-  const scenario = useChordScenario()
-  return scenario && <IdentifierBitsStepper scenario={scenario} />
 }

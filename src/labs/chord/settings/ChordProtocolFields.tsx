@@ -7,13 +7,10 @@ import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { editChordConfig } from '../typedRun.ts'
 
 const VARIANTS = { lecture: 'Lecture slides', paper: 'Chord paper (2003)', corrected: 'Corrected (Zave 2017)' } as const
-const ROUTINGS = { successor: 'Successors only', finger: 'Finger tables' } as const
-const FINGER_RULES = { beforeKey: 'Before the key', atMostKey: 'At or before the key' } as const
-const FIRST_FINGERS = { '0': 'From 0', '1': 'From 1' } as const
 const REPAIRS = { manual: 'Manual', automatic: 'Automatic' } as const
 const MODES = { recursive: 'Recursive', iterative: 'Iterative' } as const
 
-/** Controls for the protocol variant, routing and replication. Each change immediately runs the scenario again. */
+/** Controls for the protocol variant, repair and replication. Each change immediately runs the scenario again. */
 export function ChordProtocolFields({ config }: { config: ChordConfig }) {
   const { successors, variant, nodes, bits } = config
   const bind = createConfigInputPropsFactory(config)
@@ -33,25 +30,6 @@ export function ChordProtocolFields({ config }: { config: ChordConfig }) {
             }))
           }
         />
-      </SecondarySettings>
-      <LabeledSelect label="Routing" options={ROUTINGS} {...bind('routing', 'the routing')} />
-      <SecondarySettings>
-        {config.routing === 'finger' && (
-          <>
-            <LabeledSelect
-              label="Finger to follow"
-              options={FINGER_RULES}
-              value={config.fingerRule ?? 'beforeKey'}
-              onChange={(fingerRule) => editChordConfig('the finger rule', () => ({ fingerRule }))}
-            />
-            <LabeledSelect
-              label="Finger numbers"
-              options={FIRST_FINGERS}
-              value={config.firstFinger === 1 ? '1' : '0'}
-              onChange={(first) => editChordConfig('the finger numbers', () => ({ firstFinger: Number(first) }))}
-            />
-          </>
-        )}
         <LabeledSelect label="Lookup style" options={MODES} {...bind('mode', 'the lookup style')} />
         <LabeledSelect
           label="Repair after a change"

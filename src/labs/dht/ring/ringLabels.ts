@@ -9,8 +9,8 @@ import { RING_MACHINE_LABEL_SPACING } from './ringSizes.ts'
 /** The space between a label and its node, and between two labels. */
 const LABEL_GAP = 6
 
-const measureLabel = ({ sizes }: SizedRingLayout, id: number): Size => ({
-  width: estimateTextWidth(String(id), sizes.nodeLabel),
+const measureLabel = ({ sizes, notation }: SizedRingLayout, id: number): Size => ({
+  width: estimateTextWidth(notation?.formatNode(id) ?? String(id), sizes.nodeLabel),
   height: sizes.nodeLabel + 2,
 })
 

@@ -1,3 +1,4 @@
+import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
 import { clockwiseAngle } from '../../../scene/graphics/ringGeometry.ts'
@@ -35,6 +36,14 @@ function minRadiusForId({ size }: RingLayout): number {
   return Math.max(9, 3.7 * String(size - 1).length)
 }
 
+const NODE_RADIUS = { normal: 18, maxWithLetter: 26 }
+
+/** Returns the radius that an identifier such as "N118" needs, or undefined if the identifiers have no letter. */
+function minRadiusForIdWithLetter({ notation, size, sizes }: SizedRingLayout): number | undefined {
+  const widest = notation?.formatNode(size - 1)
+  return widest && widest !== `${size - 1}` ? estimateTextWidth(widest, sizes.smallText) / 2 + 1 : undefined
+}
+
 /** Returns the radius of the node `sorted[i]`. Nodes with close neighbors are smaller so that they do not overlap. */
 export function ringNodeRadius(layout: SizedRingLayout, sorted: readonly number[], i: number): number {
   const { radius, sizes } = layout
@@ -43,12 +52,13 @@ export function ringNodeRadius(layout: SizedRingLayout, sorted: readonly number[
   const before = sorted.at(i - 1) as number
   const after = sorted[(i + 1) % count] as number
   const gap = Math.min(clockwiseAngle(layout, before, id), clockwiseAngle(layout, id, after)) * radius
-  const maxRadius = 18
+  const wanted = (minRadiusForIdWithLetter(layout) ?? 0) + 3
+  const maxRadius = wanted > NODE_RADIUS.maxWithLetter ? NODE_RADIUS.normal : Math.max(NODE_RADIUS.normal, wanted)
   const fits = Math.min(maxRadius, gap / 2 - 2)
   if (layout.lettered) return clamp(fits, LETTERED_RADIUS.min, LETTERED_RADIUS.max)
   if (!areRingNodesDrawnAsDots(count))
     return Math.max(fits, fits < MIN_SHARE_FOR_SEPARATE_IDS * sizes.minNodeRadius ? 4 : sizes.minNodeRadius)
-  const minRadius = minRadiusForId(layout)
+  const minRadius = minRadiusForIdWithLetter(layout) ?? minRadiusForId(layout)
   const spacing = meanNodeSpacing(layout, count)
   const dot = clamp(spacing / Math.PI, 3, 6)
   if (spacing < MIN_NODE_SPACING_FOR_LABELS) return dot
@@ -59,6 +69,8 @@ export function ringNodeRadius(layout: SizedRingLayout, sorted: readonly number[
 /** Whether the identifier fits inside a node of this radius. */
 export function idFitsInsideNode(layout: SizedRingLayout, radius: number, nodes: number): boolean {
   if (layout.lettered) return false
+  const withLetter = minRadiusForIdWithLetter(layout)
+  if (withLetter !== undefined) return radius >= withLetter
   if (areRingNodesDrawnAsDots(nodes)) return radius >= minRadiusForId(layout)
   // On a ring with few nodes, a long identifier may stick out of its circle a little. It counts as not fitting only if
   // close neighbors have shrunk the circle below this radius.

@@ -1,4 +1,5 @@
 import { arc } from 'd3-shape'
+import type { Notation } from '../../../engine/record/notation.ts'
 import type { FigureSpace, Size } from '../../../scene/graphics/figureSpace.ts'
 import { createFigureSpace } from '../../../scene/graphics/figureSpace.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
@@ -10,6 +11,8 @@ export interface SizedRingLayout extends RingLayout {
   readonly sizes: ReturnType<typeof getRingMarkSizes>
   /** Whether each node is a dot with the letter of its physical machine between the dot and its identifier. */
   readonly lettered?: boolean
+  /** Absent if nodes and keys are plain numbers. */
+  readonly notation?: Notation
 }
 
 /** Returns the sizes that keep their size on screen in a reduced figure, because smaller text would be unreadable. */

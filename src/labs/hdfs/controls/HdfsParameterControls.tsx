@@ -1,43 +1,16 @@
+import type { ReactElement } from 'react'
 import type { MapReduceScenario } from '../../../protocols/mapreduce/config.ts'
-import { MAPREDUCE_LIMITS, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
-import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
-import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
-import { minWorkerCountForActions, withWorkerCount } from '../../mapreduce/jobSizes.ts'
-import { editMapReduceConfig } from '../../mapreduce/typedRun.ts'
-import { listRackNames, withRackCount } from '../racks.ts'
+import { LoadingBoundary } from '../../../ui/LoadingBoundary.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 
-const MAX_REPLICAS = 10
+// A lesson must not wait for the parsers of the form.
+const HdfsSystemSettings = lazyComponent(async () => (await import('./HdfsSystemSettings.tsx')).HdfsSystemSettings)
 
-/** The parameter controls for an HDFS-only scenario. Every change reruns the scenario immediately. */
-export function HdfsParameterControls({ scenario }: { scenario: MapReduceScenario }) {
-  const { config } = scenario
-  const datanodes = workerConfigsOf(config).length
-  const racks = listRackNames(config).length
+/** The settings of a scenario without a job. */
+export function HdfsParameterControls({ scenario }: { scenario: MapReduceScenario }): ReactElement {
   return (
-    <>
-      <NumberStepper
-        label="Nodes"
-        title="Number of datanodes"
-        value={datanodes}
-        min={Math.max(racks, minWorkerCountForActions(scenario))}
-        max={MAPREDUCE_LIMITS.workers}
-        onChange={(count) =>
-          editMapReduceConfig('datanodes', (old) => withRackCount(withWorkerCount(old, count), racks))
-        }
-      />
-      <NumberStepper
-        label="Replicas"
-        title="Replication factor: the number of datanodes that store each block"
-        {...createConfigInputPropsFactory(config)('replication', 'copies')}
-        max={MAX_REPLICAS}
-      />
-      <NumberStepper
-        label="Racks"
-        title="Number of racks"
-        value={racks}
-        max={datanodes}
-        onChange={(count) => editMapReduceConfig('racks', (old) => withRackCount(old, count))}
-      />
-    </>
+    <LoadingBoundary>
+      <HdfsSystemSettings scenario={scenario} />
+    </LoadingBoundary>
   )
 }

@@ -1,4 +1,4 @@
-import { userDefinedJobsOf } from '../../../protocols/mapreduce/chain/jobs.ts'
+import { Suspense } from 'react'
 import { MAPREDUCE_LIMITS, type MapReduceConfig, workerConfigsOf } from '../../../protocols/mapreduce/config.ts'
 import { prerecordedJobOf } from '../../../protocols/mapreduce/recorded/schema.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
@@ -6,26 +6,13 @@ import { Button } from '../../../ui/controls/Button.tsx'
 import { LabeledCheckbox } from '../../../ui/controls/LabeledCheckbox.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { explainWhyRecordedJobIsFixed } from '../recorded/PrerecordedJobCommandsPopup.tsx'
 import { editMapReduceConfig } from '../typedRun.ts'
 import styles from './Menus.module.css'
-import { SelectWithHint } from './menuFields.tsx'
 
-const PARTITIONERS = {
-  hash: {
-    label: 'String hash',
-    hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Java’s String.hashCode.',
-  },
-  text: {
-    label: 'Hadoop Text hash',
-    hint: 'A key goes to reducer hash(key) mod the number of reducers. The hash is Hadoop’s Text.hashCode.',
-  },
-  firstLetter: {
-    label: 'First letter',
-    hint: 'Each reducer gets one part of the alphabet. Keys that do not start with a to z go to reducer 0.',
-  },
-}
+const JobSystemFields = lazyComponent(async () => (await import('./JobSystemFields.tsx')).JobSystemFields)
 
 /** A popup with the job's settings. Every change reruns the job immediately. */
 export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
@@ -45,19 +32,15 @@ export function JobSettingsMenu({ config }: { config: MapReduceConfig }) {
     <Popup trigger={<Button>Job settings…</Button>} side="bottom" aria-label="Job settings">
       <div className={styles.form}>
         {recorded ? (
-          <p className={styles.hint}>{explainWhyRecordedJobIsFixed(recorded)}</p>
+          <>
+            <p className={styles.hint}>{explainWhyRecordedJobIsFixed(recorded)}</p>
+            {combiner}
+          </>
         ) : (
-          <SelectWithHint
-            label="Partition by"
-            options={PARTITIONERS}
-            value={config.partitioner}
-            onChange={(partitioner) => edit('partitioner', { partitioner })}
-          >
-            {userDefinedJobsOf(config).some(({ partition }) => partition !== undefined) &&
-              ' A job with its own partition function ignores this setting.'}
-          </SelectWithHint>
+          <Suspense>
+            <JobSystemFields config={config} />
+          </Suspense>
         )}
-        {combiner}
         <LabeledCheckbox
           className={styles.check}
           label="Start backup tasks for stragglers"

@@ -6,10 +6,6 @@ import {
   simulateHdfsFileWrite,
 } from '../../../page-models/mapreduce/blocks/storedFile.ts'
 import { scaleOutUrlCodec, simulateScaleOut } from '../../../page-models/mapreduce/scale-out/jobTimes.ts'
-import {
-  solveWordCountExercise,
-  wordCountExerciseUrlCodec,
-} from '../../../page-models/mapreduce/word-count-exercise/wordCountExercise.ts'
 import type { ElementSize } from '../../../ui/hooks/useElementSize.ts'
 
 /** Draws one horizontal bar for each value. A value of `max` fills the width. */
@@ -55,10 +51,4 @@ export function drawDiskFailuresThumbnail(urlState: string, size: ElementSize): 
       <path d={squaresOf(true)} fill="var(--fail)" />
     </svg>
   )
-}
-
-/** Draws the number of pairs after map, in the shuffle, and in the output. */
-export function drawWordCountExerciseThumbnail(urlState: string, size: ElementSize): ReactNode {
-  const { totals } = solveWordCountExercise(wordCountExerciseUrlCodec.read(urlState))
-  return drawBars(Object.values(totals), Math.max(1, totals.emitted), 'var(--key)', size)
 }

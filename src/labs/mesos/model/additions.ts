@@ -1,5 +1,5 @@
 import { findFreeNumberedName } from '../../../protocols/mesos/freeNames.ts'
-import { copyResources } from '../../../protocols/mesos/resources.ts'
+import { copyResources, DEFAULT_TASK_SIZE } from '../../../protocols/mesos/resources.ts'
 import type { MesosActionInput } from '../../../protocols/mesos/scenario/config.ts'
 import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
 import { doFrameworksTakeTurns } from '../toggles.ts'
@@ -7,7 +7,6 @@ import { getMesosAgentsAndFrameworks } from './participants.ts'
 
 const FRAMEWORK_NAMES = ['Hadoop', 'MPI', 'Spark', 'Pregel', 'Flink'] as const
 const DEFAULT_AGENT_SIZE = { cpus: 8, mem_gb: 8 } as const
-const DEFAULT_TASK_SIZE = { cpus: 2, mem_gb: 2 } as const
 const DEFAULT_TASK_DURATION_s = 5
 
 const findFreeFrameworkName = (world: MesosWorld): string =>

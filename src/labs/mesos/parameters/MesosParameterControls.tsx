@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { Suspense, useState } from 'react'
 import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { inclusiveIntegerRange, indexItemsBy } from '../../../engine/text/collections.ts'
 import { mapRecordValues } from '../../../protocols/collections.ts'
@@ -17,10 +17,12 @@ import { createConfigInputPropsFactory } from '../../../store/session/editConfig
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { editMesosConfig, useMesosScenario } from '../typedRun.ts'
-import { AgentResourceControls } from './AgentResourceControls.tsx'
 import { editRoleQuota, listRoleQuotas } from './frameworkSettings.ts'
 import { withAgentCount, withFrameworkCount } from './resizeCluster.ts'
+
+const ClusterSettings = lazyComponent(async () => (await import('./ClusterSettings.tsx')).ClusterSettings)
 
 const optionValue = (kept: Resources | undefined): string =>
   kept === undefined ? 'none' : RESOURCE_KINDS.map((kind) => resourceAmount(kept, kind)).join('/')
@@ -78,10 +80,6 @@ export function MesosParameterControls() {
         max={MESOS_LIMITS.agents}
         onChange={(count) => editMesosConfig('agents', (old) => withAgentCount(old, count))}
       />
-      <SecondarySettings>
-        <AgentResourceControls config={config} />
-      </SecondarySettings>
-
       <NumberStepper
         label="Frameworks"
         title="Number of frameworks that share the cluster"
@@ -89,6 +87,11 @@ export function MesosParameterControls() {
         max={MESOS_LIMITS.frameworks}
         onChange={(count) => editMesosConfig('frameworks', (old) => withFrameworkCount(old, count))}
       />
+      <SecondarySettings>
+        <Suspense>
+          <ClusterSettings scenario={scenario} />
+        </Suspense>
+      </SecondarySettings>
       {config.scheduler === 'mesos' && <MasterParameters config={config} />}
     </>
   )

@@ -18,21 +18,12 @@ export function withAgentCount(config: MesosConfig, count: number): MesosConfig 
   return { ...config, agents: kept, frameworks: withoutRemovedAgents(config.frameworks, kept) }
 }
 
-/**
- * Returns the configuration with a new amount of one resource for an agent, or for all agents if `name` is undefined.
- */
-export function withAgentCapacity(
-  config: MesosConfig,
-  name: string | undefined,
-  kind: ResourceKind,
-  amount: number,
-): MesosConfig {
-  if (name === undefined && !Array.isArray(config.agents))
-    return { ...config, agents: { ...config.agents, [kind]: amount } }
+/** Returns the configuration with a new amount of one resource for an agent. */
+export function withAgentCapacity(config: MesosConfig, name: string, kind: ResourceKind, amount: number): MesosConfig {
   const agents = toAgentSpecs(config.agents).map(({ rack, ...agent }) => ({
     ...agent,
     ...(rack === null ? {} : { rack }),
-    ...(name === undefined || agent.name === name ? { [kind]: amount } : {}),
+    ...(agent.name === name ? { [kind]: amount } : {}),
   }))
   return { ...config, agents }
 }

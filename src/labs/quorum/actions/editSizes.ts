@@ -1,5 +1,6 @@
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import type { QuorumConfig } from '../../../protocols/quorum/config.ts'
+import { withQuorumConfig } from '../../../protocols/quorum/scenarioEdits.ts'
 import { isAtEndOfRun } from '../../../store/player/runEnd.ts'
 import { getRunBeingEdited } from '../../../store/session/editScenario.ts'
 import { LAST_STEP_CURSOR } from '../../showOutcome.ts'
@@ -7,7 +8,7 @@ import { isQuorumSliderRun, rerunWorstCaseWithQuorumSizes } from '../sliders/sli
 import type { QuorumRun } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import { createReplicaCountEditor } from './replicaCountEditor.ts'
-import { formatChangedQuorumParameters, withQuorumConfig } from './scenarioEdits.ts'
+import { formatChangedQuorumParameters } from './scenarioEdits.ts'
 
 /**
  * Changes the number of replicas N in a scenario. This function remembers the original scenario, so that setting N back

@@ -1,7 +1,7 @@
 import { isMessageAction } from '../../../engine/run/commonActions.ts'
 import { toCanonicalJson } from '../../../engine/text/canonical.ts'
 import type { QuorumAction, QuorumScenario } from '../../../protocols/quorum/config.ts'
-import { withoutTimelineLabel, withQuorumConfig, withReplicaCount } from './scenarioEdits.ts'
+import { withoutTimelineLabel, withQuorumConfig, withReplicaCount } from '../../../protocols/quorum/scenarioEdits.ts'
 
 /**
  * Creates a function that changes N in a scenario without losing information. For example, going from N = 5 to 3 and

@@ -1,10 +1,10 @@
 import { useRef } from 'react'
+import { getIntactReplicasInOverlap, type WriteAndReadQuorumPair } from '../../../experiments/quorum/quorumPair.ts'
+import type { QuorumPairNames } from '../../../experiments/quorum/sliders/worstCase.ts'
 import { useElementSize } from '../../../ui/hooks/useElementSize.ts'
 import { useSlidingNumber } from '../../../ui/hooks/useSlidingNumber.ts'
 import { layOutQuorumPair, withSlidingOutlines } from '../layout/pairShapes.ts'
 import type { QuorumKind } from '../layout/stageLayout.ts'
-import { getIntactReplicasInOverlap, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
-import type { QuorumPairNames } from '../sliders/worstCase.ts'
 import { QuorumFigure } from './QuorumFigure.tsx'
 import styles from './QuorumPairFigure.module.css'
 

@@ -1,14 +1,14 @@
 import { range } from 'd3-array'
-import type { Size } from '../../../scene/graphics/figureSpace.ts'
-import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
-import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import {
   getIntactReplicasInOverlap,
   replicaIndexToName,
   replicasInBothQuorums,
   type WriteAndReadQuorumPair,
-} from '../pages/explore/quorumPair.ts'
-import { SLIDER_DEMO_NAMES } from '../sliders/worstCase.ts'
+} from '../../../experiments/quorum/quorumPair.ts'
+import { SLIDER_DEMO_NAMES } from '../../../experiments/quorum/sliders/worstCase.ts'
+import type { Size } from '../../../scene/graphics/figureSpace.ts'
+import type { PixelRect, Point } from '../../../scene/graphics/geometry.ts'
+import { travelPathToSvg } from '../../../scene/graphics/travelPath.ts'
 import { fitClientCard } from './clientShapes.ts'
 import { routeBetweenCardAndReplica } from './messagePath.ts'
 import type { PastMessageArrowShape } from './pastMessages.ts'

@@ -2,11 +2,11 @@ import { range } from 'd3-array'
 import { createRecord } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { QuorumConfig, QuorumScenario } from '../../../protocols/quorum/config.ts'
+import { withQuorumConfig } from '../../../protocols/quorum/scenarioEdits.ts'
 import { createConfigInputPropsFactory } from '../../../store/session/editConfig.ts'
 import { LabeledSelect } from '../../../ui/controls/LabeledSelect.tsx'
 import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { rerunWithQuorumConfig } from '../actions/editSizes.ts'
-import { withQuorumConfig } from '../actions/scenarioEdits.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 
 const READS = {

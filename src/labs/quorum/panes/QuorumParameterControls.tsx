@@ -1,3 +1,4 @@
+import type { ReactElement } from 'react'
 import type { LatencyDistribution } from '../../../engine/network/latency.ts'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import type { QuorumConfig, QuorumScenario } from '../../../protocols/quorum/config.ts'
@@ -5,6 +6,9 @@ import { totalReplicaVotes } from '../../../protocols/quorum/votes.ts'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
 import { SecondarySettings } from '../../../ui/controls/SecondarySettings.tsx'
 import { SeedStepper } from '../../../ui/controls/SeedStepper.tsx'
+import { LoadingBoundary } from '../../../ui/LoadingBoundary.tsx'
+import { lazyComponent } from '../../../ui/lazyComponent.ts'
+import { useIsChangingSettings } from '../../../ui/page/useScreenToggles.ts'
 import { editQuorumSizes } from '../actions/editSizes.ts'
 import { MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
 import { editQuorumConfig, editQuorumScenario, useQuorumScenario } from '../typedRun.ts'
@@ -49,7 +53,7 @@ function SizeSteppers({ config }: { config: QuorumConfig }) {
     .map((size) => (
       <NumberStepper
         key={size}
-        label={{ n: 'Replicas N', w: 'Write quorum W', r: 'Read quorum R' }[size]}
+        label={{ n: 'Replicas (N)', w: 'Write quorum (W)', r: 'Read quorum (R)' }[size]}
         title={SIZE_TITLES[size]}
         value={config[size]}
         min={1}
@@ -59,13 +63,28 @@ function SizeSteppers({ config }: { config: QuorumConfig }) {
     ))
 }
 
+/** The form has its own parsers, so it is loaded when Settings opens. */
+const QuorumSystemSettings = lazyComponent(
+  async () => (await import('./QuorumSystemSettings.tsx')).QuorumSystemSettings,
+)
+
+function SystemFields({ scenario }: { scenario: QuorumScenario }): ReactElement {
+  return (
+    <LoadingBoundary>
+      <QuorumSystemSettings scenario={scenario} fallback={<SizeSteppers config={scenario.config} />} />
+    </LoadingBoundary>
+  )
+}
+
 /** Form fields for the parameters. A change reruns the scenario immediately. */
 export function QuorumParameterControls({ hasSizes = true }) {
   const scenario = useQuorumScenario()
+  // On a projector, the class must be able to read the sizes, and the lecturer only clicks.
+  const isInWhatIfList = useIsChangingSettings()
   if (scenario === undefined) return null
   return (
     <>
-      {hasSizes && <SizeSteppers config={scenario.config} />}
+      {hasSizes && (isInWhatIfList ? <SizeSteppers config={scenario.config} /> : <SystemFields scenario={scenario} />)}
       <QuorumPolicyFields config={scenario.config} />
       <SecondarySettings>
         <DelayStepper scenario={scenario} />

@@ -1,5 +1,5 @@
+import type { QuorumSizesAndLostDisks } from '../../../experiments/quorum/quorumPair.ts'
 import { InvariantStatusIcon } from '../../../ui/invariants/InvariantStatusIcon.tsx'
-import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 import styles from './OverlapRule.module.css'
 import { describeSizesWithOppositeOverlapResult } from './sliderText.ts'
 

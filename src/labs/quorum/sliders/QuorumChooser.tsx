@@ -1,8 +1,8 @@
 import { type ComponentProps, useState } from 'react'
+import { replicasInBothQuorums, type WriteAndReadQuorumPair } from '../../../experiments/quorum/quorumPair.ts'
 import { SegmentedControl } from '../../../ui/controls/SegmentedControl.tsx'
 import { QuorumPairFigure } from '../components/QuorumPairFigure.tsx'
 import type { QuorumKind } from '../layout/stageLayout.ts'
-import { replicasInBothQuorums, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 import styles from './QuorumChooser.module.css'
 import { toggleReplicaInQuorum } from './quorumChoice.ts'
 

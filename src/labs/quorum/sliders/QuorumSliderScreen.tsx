@@ -1,5 +1,8 @@
 import { type ReactNode, useState } from 'react'
 import { haveSameJsonText } from '../../../engine/text/canonical.ts'
+import type { WriteAndReadQuorumPair } from '../../../experiments/quorum/quorumPair.ts'
+import { findChosenQuorums } from '../../../experiments/quorum/sliders/sliderScenario.ts'
+import { findLeastOverlappingQuorums, SHOPPING_CART_NAMES } from '../../../experiments/quorum/sliders/worstCase.ts'
 import { currentKeyStepHeadline } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { useView } from '../../../store/view.ts'
@@ -10,7 +13,6 @@ import {
   quorumCalculatorUrlCodec,
   withQuorumParameters,
 } from '../pages/explore/exploreSettings.ts'
-import type { WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 import { CART_TOGGLE, TRADEOFFS_TOGGLE } from '../toggles.ts'
 import { useQuorumRun } from '../typedRun.ts'
 import { QuorumTradeoffView } from './QuorumTradeoffView.tsx'
@@ -20,9 +22,7 @@ import {
   rerunWithResizedQuorums,
   watchQuorumSliderRun,
 } from './sliderRun.ts'
-import { findChosenQuorums } from './sliderScenario.ts'
 import { formatChosenQuorumsHeadline } from './sliderText.ts'
-import { findLeastOverlappingQuorums, SHOPPING_CART_NAMES } from './worstCase.ts'
 
 const SIZE_NAMES = ['n', 'w', 'r'] as const
 

@@ -2,6 +2,8 @@ import { Play } from 'lucide-react'
 import { type MouseEvent, type ReactNode, Suspense, useState } from 'react'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { distinctItems, inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { quorumPairWithLeastOverlap, type WriteAndReadQuorumPair } from '../../../experiments/quorum/quorumPair.ts'
+import type { QuorumPairNames } from '../../../experiments/quorum/sliders/worstCase.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { MAX_LIVE_REPLICAS } from '../../../page-models/live/topics/quorum.ts'
 import { QUORUM_LIMITS } from '../../../protocols/quorum/config.ts'
@@ -19,14 +21,12 @@ import {
   withQuorumParameters,
 } from '../pages/explore/exploreSettings.ts'
 import { quorumMetricById } from '../pages/explore/metrics.ts'
-import { quorumPairWithLeastOverlap, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 import { QuorumMetricMap } from '../panes/QuorumMetricMap.tsx'
 import { QuorumOverlapRule } from './OverlapRule.tsx'
 import { QuorumChooser } from './QuorumChooser.tsx'
 import styles from './QuorumTradeoffView.module.css'
 import { describeQuorumPairFigure, formatLeastQuorumOverlapHeadline } from './sliderText.ts'
 import { QuorumTradeoffQuestions } from './TradeoffQuestions.tsx'
-import type { QuorumPairNames } from './worstCase.ts'
 
 const QuorumSystemDetails = lazyComponent(
   async () => (await import('../pages/explore/QuorumSystemDetails.tsx')).QuorumSystemDetails,

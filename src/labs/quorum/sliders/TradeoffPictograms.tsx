@@ -1,10 +1,10 @@
 import { range } from 'd3-array'
 import type { ReactNode } from 'react'
+import type { QuorumSizesAndLostDisks } from '../../../experiments/quorum/quorumPair.ts'
 import { bitMaskToIndices, listSubsetsAsBitMasks } from '../../../protocols/quorum/combinatorics.ts'
 import { clamp, createCrossMarkSvgPath } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape, TONES, type Tone } from '../../../scene/graphics/tones.ts'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
-import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 import type { QuorumTradeoffs } from './tradeoffs.ts'
 
 const WIDTH = 130

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { formatOrdinal } from '../../../engine/text/plural.ts'
+import type { QuorumSizesAndLostDisks } from '../../../experiments/quorum/quorumPair.ts'
 import { formatWholePercent } from '../model/stalenessText.ts'
-import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 import { describeWritesDuringPartition, formatCountOfQuorumsThatMissWrite } from './sliderText.ts'
 import {
   AwaitedReplyPictogram,

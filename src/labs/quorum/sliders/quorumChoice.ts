@@ -1,7 +1,7 @@
 import { least, range } from 'd3-array'
 import { withoutItem, withoutItems } from '../../../engine/text/collections.ts'
+import type { WriteAndReadQuorumPair } from '../../../experiments/quorum/quorumPair.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
-import type { WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 
 /**
  * Returns a quorum after a click on a replica. The replica joins or leaves, and another one does the opposite, so that

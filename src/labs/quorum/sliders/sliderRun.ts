@@ -1,4 +1,12 @@
 import type { Scenario } from '../../../engine/scenario/scenario.ts'
+import type { QuorumSizesAndLostDisks } from '../../../experiments/quorum/quorumPair.ts'
+import { quorumPairWithLeastOverlap, type WriteAndReadQuorumPair } from '../../../experiments/quorum/quorumPair.ts'
+import {
+  buildQuorumSliderScenario,
+  findChosenQuorums,
+  lastStepOfInitialWrite,
+  QUORUM_SLIDER_SCENARIO_NAME,
+} from '../../../experiments/quorum/sliders/sliderScenario.ts'
 import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
 import { producesSameRun } from '../../../narration/story/editDescription.ts'
 import type { QuorumScenario } from '../../../protocols/quorum/config.ts'
@@ -9,18 +17,10 @@ import { getRunOfMainSession, mainSession } from '../../../store/session/session
 import { pushCurrentUrl } from '../../../store/url/historyEntry.ts'
 import { flushUrlState } from '../../../ui/page/useUrlState.ts'
 import { formatChangedQuorumParameters, MAX_REPLICAS_ON_SLIDER } from '../actions/scenarioEdits.ts'
-import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 import { scenarioUrlForQuorumPair } from '../pages/explore/pairScenario.ts'
-import { quorumPairWithLeastOverlap, type WriteAndReadQuorumPair } from '../pages/explore/quorumPair.ts'
 import type { QuorumRun } from '../typedRun.ts'
 import { editQuorumScenario } from '../typedRun.ts'
 import { resizeQuorums } from './quorumChoice.ts'
-import {
-  buildQuorumSliderScenario,
-  findChosenQuorums,
-  lastStepOfInitialWrite,
-  QUORUM_SLIDER_SCENARIO_NAME,
-} from './sliderScenario.ts'
 
 /**
  * Whether the open run is one that the sliders create, with the worst case or the quorums that the user chose. The

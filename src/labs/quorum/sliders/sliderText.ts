@@ -1,26 +1,26 @@
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { formatCount, formatWithSeparators } from '../../../engine/text/plural.ts'
-import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
-import { changedValueInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
-import type { QuorumGetResult } from '../../../protocols/quorum/messages.ts'
-import { FRESH_READ_ASSUMPTIONS } from '../model/stalenessText.ts'
-import { quorumOperationsOf } from '../model/typedFrame.ts'
-import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
+import type { QuorumSizesAndLostDisks } from '../../../experiments/quorum/quorumPair.ts'
 import {
   describeQuorumPair,
   formatReplicaNamesByIndex,
   replicasInBothQuorums,
   type WriteAndReadQuorumPair,
-} from '../pages/explore/quorumPair.ts'
-import type { QuorumRun } from '../typedRun.ts'
-import { findChosenQuorums } from './sliderScenario.ts'
-import type { QuorumTradeoffs } from './tradeoffs.ts'
+} from '../../../experiments/quorum/quorumPair.ts'
+import { findChosenQuorums } from '../../../experiments/quorum/sliders/sliderScenario.ts'
 import {
   findLeastOverlappingQuorums,
   findSizesWithOppositeOverlapResult,
   QUORUM_SLIDER_DEMO_NEW_VALUE,
   SLIDER_DEMO_NAMES,
-} from './worstCase.ts'
+} from '../../../experiments/quorum/sliders/worstCase.ts'
+import type { ReplicaCountAndQuorumSizes } from '../../../experiments/quorum/wars.ts'
+import { changedValueInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
+import type { QuorumGetResult } from '../../../protocols/quorum/messages.ts'
+import { FRESH_READ_ASSUMPTIONS } from '../model/stalenessText.ts'
+import { quorumOperationsOf } from '../model/typedFrame.ts'
+import type { QuorumRun } from '../typedRun.ts'
+import type { QuorumTradeoffs } from './tradeoffs.ts'
 
 export function formatLeastQuorumOverlapHeadline(sizes: QuorumSizesAndLostDisks): Sentence {
   const { n, w, r, lost } = sizes

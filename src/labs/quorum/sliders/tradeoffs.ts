@@ -1,9 +1,9 @@
+import type { QuorumSizesAndLostDisks } from '../../../experiments/quorum/quorumPair.ts'
 import {
   binomialCoefficient,
   countToleratedFailures,
   worstCaseStaleReadProbability,
 } from '../../../protocols/quorum/combinatorics.ts'
-import type { QuorumSizesAndLostDisks } from '../pages/explore/metrics.ts'
 
 export type QuorumTradeoffs = ReturnType<typeof computeQuorumTradeoffs>
 

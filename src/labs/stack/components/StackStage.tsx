@@ -69,7 +69,7 @@ function StackLayerTitles({ plan, canOpenLayers }: { plan: CombinedSystemsLayout
     const y = head + { none: height / 2 - 12, above: -1, beside: height < 46 ? -1 : 2 }[plan.masterPlacement]
     const fontSize = { beside: 16, above: 14, none: 13 }[plan.masterPlacement]
     const title = STACK_LAYER_TITLES[layer]
-    const description = `Open the ${title} layer in its own lab`
+    const description = `Open the ${title} layer on its own page`
     return (
       <FigureHtmlBox key={layer} rect={{ x: 0, y, height: 24 }} className={styles.head} style={{ fontSize }}>
         {canOpenLayers ? (

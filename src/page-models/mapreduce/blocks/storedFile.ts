@@ -1,7 +1,7 @@
 import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import { createArray, maxOverItems } from '../../../engine/text/collections.ts'
 import { createUrlCodecFromFields, urlChoiceField } from '../../../engine/text/urlCodec.ts'
-import { createDatanodesInRacks } from '../../hdfs/write-exercise/fileWrite.ts'
+import { createDatanodesInRacks } from '../../../problems/hdfs/fileWrite.ts'
 import { simulateSmallHadoopRun } from '../simulateSmallRun.ts'
 
 export const HDFS_BLOCK_MB = 64

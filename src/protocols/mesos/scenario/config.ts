@@ -180,7 +180,7 @@ const decisionTimeFields = {
 
 const frameworkName = withDescription('The name of the framework.', nodeName)
 
-const framework = strictObjectSchema({
+export const mesosFrameworkSchema = strictObjectSchema({
   name: frameworkName,
   role: v.optional(role, '*'),
   weight: v.optional(weight, 1),
@@ -220,7 +220,7 @@ export const mesosConfigSchema = strictObjectSchema({
   agents: withDescription('The machines of the cluster.', agents),
   frameworks: withDescription(
     'The frameworks that share the cluster.',
-    limitedListSchema(framework, MESOS_LIMITS.frameworks, 'frameworks'),
+    limitedListSchema(mesosFrameworkSchema, MESOS_LIMITS.frameworks, 'frameworks'),
   ),
   allocator: optionalField(
     'How the master picks the framework that gets the next offer. "drf" (dominant resource fairness) takes each framework’s largest share of any resource, and picks the framework for which this share is lowest. "fair" picks the framework with the lowest share of the CPUs. "sum" adds up each framework’s shares of all resources, and picks the lowest sum. "priority" prefers frameworks that are earlier in the list.',
@@ -287,7 +287,7 @@ const ownActions = [
     agent: withDescription('The name of the agent.', nodeName),
   }),
   defineActionSchema('addFramework', 'Adds a framework to the cluster.', {
-    framework: withDescription('The new framework.', framework),
+    framework: withDescription('The new framework.', mesosFrameworkSchema),
   }),
   defineActionSchema('removeFramework', 'Removes a framework from the cluster. Its tasks are killed.', {
     framework: frameworkName,
@@ -379,5 +379,5 @@ export type AllocationModuleName = MesosConfig['allocator']
 export type SchedulerArchitecture = MesosConfig['scheduler']
 export type QuotaConfig = NonNullable<MesosConfig['quota']>[number]
 export type MesosAgentConfig = v.InferOutput<typeof agent>
-export type FrameworkConfig = v.InferOutput<typeof framework>
+export type FrameworkConfig = v.InferOutput<typeof mesosFrameworkSchema>
 export type MesosTaskConfig = v.InferOutput<typeof task>

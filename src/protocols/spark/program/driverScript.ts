@@ -161,7 +161,7 @@ class SparkContext {
   textFile(file, partitions) {
     checkPath('textFile', file, 'file', "sc.textFile('input.txt')")
     if (outputPaths.some((folder) => (file + '/').startsWith(folder + '/')))
-      refuse('textFile cannot read the output of saveAsTextFile in this lab', 'Use the RDD that the program saved instead.')
+      refuse('textFile cannot read the output of saveAsTextFile in Clusterscope', 'Use the RDD that the program saved instead.')
     return transform('textFile', [], { file, partitions })
   }
   parallelize(records, partitions) {
@@ -189,7 +189,7 @@ const guardMethod = (prototype, name) => {
     const index = uncalled.findLastIndex((read) => read.name === name)
     if (index >= 0) uncalled.splice(index, 1)
     if (inputs.length > method.length)
-      refuse(name + ' takes ' + ['no arguments', 'only one argument', 'at most two arguments', 'at most three arguments', 'at most four arguments'][method.length] + ' in this lab', EXTRA_ARGUMENT_ADVICE[name])
+      refuse(name + ' takes ' + ['no arguments', 'only one argument', 'at most two arguments', 'at most three arguments', 'at most four arguments'][method.length] + ' in Clusterscope', EXTRA_ARGUMENT_ADVICE[name])
     return Reflect.apply(method, this, inputs)
   }
   Object.defineProperty(prototype, name, {
@@ -209,9 +209,9 @@ for (const [{ prototype }, owner] of [[RDD, 'An RDD'], [SparkContext, 'sc'], [Br
   freeze(Object.setPrototypeOf(prototype, new Proxy({}, {
     get(target, name) {
       if (typeof name === 'symbol' || name in target || name === 'toJSON' || name === 'then') return target[name]
-      if (known.length === 0) refuse(owner + ' has only the field value in this lab', 'Read its data as variable.value.')
+      if (known.length === 0) refuse(owner + ' has only the field value in Clusterscope', 'Read its data as variable.value.')
       unknownOperation = { name: name.slice(0, 100), known }
-      refuse(owner + ' has no operation "' + unknownOperation.name + '" in this lab')
+      refuse(owner + ' has no operation "' + unknownOperation.name + '" in Clusterscope')
     },
   })))
 }

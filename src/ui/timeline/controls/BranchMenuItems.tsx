@@ -30,7 +30,7 @@ export function BranchMenuItems({ opened, chosen, onChoose }: BranchMenuItemsPro
           data-branch={line.id}
         >
           <TreeLines line={line} />
-          <span>Branch {line.id + 1}</span>
+          <span>Run {line.id + 1}</span>
           <span className={menu.hint}>{describeBranch(opened, line.id)}</span>
         </DropdownMenu.RadioItem>
       ))}

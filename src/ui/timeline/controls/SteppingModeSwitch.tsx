@@ -4,7 +4,7 @@ import type { LoadedRun } from '../../../store/session/openRun.ts'
 import styles from './SteppingModeSwitch.module.css'
 
 const MODES = [
-  { mode: 'keySteps', label: 'Key steps', hint: 'Stop only at the important steps (B)' },
+  { mode: 'keySteps', label: 'Main steps', hint: 'Stop only at the important steps (B)' },
   { mode: 'events', label: 'All messages', hint: 'Stop at every message (B)' },
 ] as const
 

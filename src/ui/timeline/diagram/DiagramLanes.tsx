@@ -6,6 +6,7 @@ import { formatNodeName } from '../../../scene/nodeName.ts'
 import type { SpaceTimeLane } from '../../../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import { TimelineLaneProviderContext } from '../../narration/useNodeChipStyle.ts'
+import { useNotation } from '../../narration/useNotation.ts'
 import styles from './SpaceTimeDiagram.module.css'
 
 /** The x offset of the lane names from the start of the axis, in pixels. */
@@ -48,10 +49,11 @@ interface DiagramLaneNamesProps {
 /** Draws the lane names and emphasizes the lanes of the current event. */
 export function DiagramLaneNames({ recording, lanes, cursor, active }: DiagramLaneNamesProps) {
   const formatLane = use(TimelineLaneProviderContext)?.formatLane ?? formatNodeName
+  const { write, formatNode } = useNotation()
   return (
     <g>
       {lanes.map(({ address, y, stretches }) => {
-        const name = formatLane(address, recording)
+        const name = write(formatLane(address, recording))
         const shorten = (text: string) => truncateTextToWidth(text, NAME_WIDTH, 13.5)
         const currentStretch = stretches.find(({ from, to }) => from <= cursor && cursor < to)
         return (
@@ -64,7 +66,7 @@ export function DiagramLaneNames({ recording, lanes, cursor, active }: DiagramLa
             x={NAMES_X}
             y={y + 4.8}
           >
-            {shorten(name) === name ? name : shorten(String(address))}
+            {shorten(name) === name ? name : shorten(formatNode(address))}
           </text>
         )
       })}

@@ -1,3 +1,4 @@
+import { notationOf } from '../../../narration/notationOf.ts'
 import { narrateStepAsText } from '../../../narration/stepSentence.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
@@ -48,11 +49,12 @@ export function DiagramTooltip({ id, opened, target, at, width }: Props) {
 
 function describeTarget({ recording, protocol }: LoadedRun, target: DiagramHoverTarget) {
   const numberOf = (step: number) => formatStepNumber(recording, step)
+  const { write } = notationOf(protocol, recording)
   const record = 'message' in target ? recording.message(target.message) : undefined
   if (record !== undefined)
     return {
-      title: <code>{protocol.label(record.message, recording.frame(record.sentStep))}</code>,
-      subtitle: `${record.from} → ${record.to}`,
+      title: <code>{write(protocol.label(record.message, recording.frame(record.sentStep)))}</code>,
+      subtitle: write(`${record.from} → ${record.to}`),
       text: describeMessageTiming(record, (step) => recording.step(step)?.time_us, numberOf),
     }
   const step = 'event' in target ? recording.step(target.event) : undefined

@@ -1,5 +1,6 @@
 import { memo } from 'react'
 import type { Recording } from '../../../engine/record/recording.ts'
+import { notationOf } from '../../../narration/notationOf.ts'
 import type { NarratableProtocol } from '../../../narration/stepSentence.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { Table } from '../../table/Table.tsx'
@@ -24,7 +25,7 @@ export const ScreenReaderEventTable = memo(function ScreenReaderEventTable({
         rows={steps.map((step) => [
           formatStepNumber(recording, step.index),
           formatSimulatedTime(step.time_us),
-          describeStepEvent(step, names, recording.frame(step.index)),
+          notationOf(names, recording).write(describeStepEvent(step, names, recording.frame(step.index))),
         ])}
       />
     </div>

@@ -1,4 +1,5 @@
 import { stripHeadlineMarkup } from '../../../narration/story/keyStepClaims.ts'
+import { useNotation } from '../../narration/useNotation.ts'
 import styles from './KeyStepProgressDots.module.css'
 
 interface KeyStepDotsTrackProps {
@@ -9,6 +10,7 @@ interface KeyStepDotsTrackProps {
 
 /** Shows the key steps as evenly spaced dots, with a counter such as "3 of 8". */
 export function KeyStepProgressDots({ claims, currentIndex, onSelect }: KeyStepDotsTrackProps) {
+  const { write } = useNotation()
   return (
     <div className={styles.track}>
       <ol>
@@ -16,7 +18,7 @@ export function KeyStepProgressDots({ claims, currentIndex, onSelect }: KeyStepD
           <li key={i} data-tense={i < currentIndex ? 'past' : i === currentIndex ? 'now' : 'future'}>
             <button
               type="button"
-              aria-label={`Go to step ${i + 1}${i <= currentIndex ? `: ${stripHeadlineMarkup(claim)}` : ''}`}
+              aria-label={`Go to step ${i + 1}${i <= currentIndex ? `: ${write(stripHeadlineMarkup(claim))}` : ''}`}
               aria-current={i === currentIndex ? 'step' : undefined}
               onClick={() => onSelect(i)}
             />

@@ -119,5 +119,5 @@ export function TimelineSlider(props: TimelineSliderProps) {
 
 function describeFork(branches: readonly number[]): string {
   const names = branches.map((id) => id + 1)
-  return names.length === 1 ? `branch ${names[0]} starts here` : `branches ${names.join(', ')} start here`
+  return names.length === 1 ? `run ${names[0]} starts here` : `runs ${names.join(', ')} start here`
 }

@@ -1,11 +1,22 @@
 import { expect, test } from 'vitest'
-import { EXERCISE_PAGES } from '../../../../src/labs/topics.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../../src/page-models/resultCalculators.ts'
+import { EXERCISE_TYPES } from '../../../../src/problems/exerciseTypes.ts'
+import { nameOwnValuesPage, OWN_VALUES_PAGES } from '../../../../src/problems/ownValuesPages.ts'
 
-test('a lecture can show every exercise page', () => {
-  const pages = EXERCISE_PAGES.map(({ lab, page }) => `${lab}/${page}`)
-  expect(Object.keys(PAGE_RESULTS_CALCULATOR_LOADERS)).toEqual(expect.arrayContaining(pages))
+test('every problem type is a question of a page with own values', () => {
+  const types = OWN_VALUES_PAGES.flatMap(({ questions }) => Object.values(questions))
+  expect(new Set(types)).toEqual(new Set(EXERCISE_TYPES.map(({ id }) => id)))
 })
+
+test.each(OWN_VALUES_PAGES)(
+  'a lecture can show every question of “$subject” with its example',
+  { tags: ['slow'] },
+  async (page) => {
+    const computeResults = await PAGE_RESULTS_CALCULATOR_LOADERS[nameOwnValuesPage(page)]()
+    for (const question of Object.keys(page.questions))
+      expect(await computeResults(`question=${question}`), question).not.toEqual({})
+  },
+)
 
 // The expected values were calculated by hand.
 test.each([

@@ -125,7 +125,7 @@ describe('parsePracticeRoute', () => {
   ])('reads %j', (rest, route) => expect(parsePracticeRoute(rest, [type])).toEqual(route))
 
   it('opens the exercise of a type that has no generated problems', () => {
-    expect(parsePracticeRoute('/clocks-vectors', EXERCISE_TYPES)).toMatchObject({ ok: true, exerciseQuery: '' })
+    expect(parsePracticeRoute('/clocks-vectors', EXERCISE_TYPES)).toMatchObject({ ok: true, ownValuesQuery: '' })
   })
 
   it.each(['-1', '1.5', 'abc', '1/2', '99999999999999999999'])('names the invalid seed %s', (seed) => {

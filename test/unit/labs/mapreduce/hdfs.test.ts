@@ -17,10 +17,10 @@ import {
 } from '../../../../src/labs/hdfs/model/placementReasons.ts'
 import { describeDataRead } from '../../../../src/labs/hdfs/model/readResult.ts'
 import { reserveBlockPositionsForRun } from '../../../../src/labs/hdfs/model/reservedSlots.ts'
-import { withRackCount } from '../../../../src/labs/hdfs/racks.ts'
 import thumbnail from '../../../../src/labs/mapreduce/JobThumbnail.tsx'
 import { formatPlacementReason } from '../../../../src/narration/hdfs/formatPlacementReason.ts'
 import { computeDiskFailuresPageResults } from '../../../../src/page-models/hdfs/diskFailures.ts'
+import { createDatanodesInRacks } from '../../../../src/problems/hdfs/fileWrite.ts'
 import type { HdfsMessage } from '../../../../src/protocols/hdfs/messages.ts'
 import type { NamenodeState } from '../../../../src/protocols/hdfs/state.ts'
 import { workerConfigsOf } from '../../../../src/protocols/mapreduce/config.ts'
@@ -285,7 +285,12 @@ describe('the layout of HDFS', () => {
     test(`with ${datanodes} datanodes in ${racks} racks, no cards overlap at any stage size`, {
       tags: ['slow'],
     }, () => {
-      const spread = withRackCount({ ...config, workers: datanodes }, racks)
+      const workers = createDatanodesInRacks(racks, datanodes / racks).map((place) => ({
+        ...place,
+        slots: 2,
+        speed: 1,
+      }))
+      const spread = { ...config, workers }
       expect(new Set(workerConfigsOf(spread).map(({ rack }) => rack)).size).toBe(racks)
       const recorded = recordJob({ ...silent.scenario, config: spread, actions: [] })
       for (const size of [

@@ -3,23 +3,21 @@ import { describe, expect, it } from 'vitest'
 import { findStepNumbersOfKeySteps } from '../../../../src/engine/record/keySteps.ts'
 import { withAgentCapacity } from '../../../../src/labs/mesos/parameters/resizeCluster.ts'
 import { narratedMesosProtocol } from '../../../../src/narration/mesos/protocol.ts'
-import {
-  drfExerciseUrlCodec,
-  parseDrfFrameworkRows,
-  parseDrfNumber,
-  toDrfExercise,
-} from '../../../../src/page-models/mesos/drf-exercise/drfInput.ts'
-import {
-  dominantResourcesOf,
-  MAX_DRF_ROUNDS,
-  solveDrfExercise,
-} from '../../../../src/page-models/mesos/drf-exercise/drfRounds.ts'
-import { createDrfScenario } from '../../../../src/page-models/mesos/drf-exercise/drfScenario.ts'
-import { explainChoiceInDrfRound } from '../../../../src/page-models/mesos/drf-exercise/drfText.ts'
+import { stripHeadlineMarkup } from '../../../../src/narration/story/keyStepClaims.ts'
+import { fillFields, readForm } from '../../../../src/problems/definition.ts'
+import { parseFrameworks } from '../../../../src/problems/mesos/cluster.ts'
+import { dominantResourcesOf, MAX_DRF_ROUNDS, solveDrfExercise } from '../../../../src/problems/mesos/drfRounds.ts'
+import { createDrfScenario } from '../../../../src/problems/mesos/drfScenario.ts'
+import { explainChoiceInDrfRound } from '../../../../src/problems/mesos/drfText.ts'
+import { parseAmount } from '../../../../src/problems/mesos/typedAmounts.ts'
+import { computeOwnValuesResults, loadOwnValuesForm } from '../../../../src/problems/ownValuesForm.ts'
+import { findOwnValuesPage } from '../../../../src/problems/ownValuesPages.ts'
 import { read, recorded } from '../../../support/scenarios.ts'
 import { mesosScenario, run } from '../../protocols/mesos/support.ts'
 
-const exerciseAt = (url: string) => toDrfExercise(drfExerciseUrlCodec.read(url))
+const form = await loadOwnValuesForm(findOwnValuesPage('mesos/exercise'))
+const { definition } = form.questionOf('drf')
+const exerciseAt = (url: string) => readForm(definition, fillFields(definition, form.codec.read(url).typed)).value
 const solve = (url: string) => solveDrfExercise(exerciseAt(url))
 const picks = (url: string) =>
   solve(url)
@@ -89,7 +87,13 @@ describe('the DRF exercise', () => {
       .map((rows) => rows.map((values, index) => ({ ...values, name: `Framework ${9 - index}` })))
     const input = fc.record({ cpus: amount(30), mem_gb: amount(40), gpus: fc.nat(4), frameworks })
     await fc.assert(
-      fc.property(input, (values) => expectRunToMatch(toDrfExercise(values))),
+      fc.property(input, ({ frameworks: rows, ...capacity }) => {
+        const resourcesOf = ({ cpus, mem_gb, gpus }) => ({ cpus, mem_gb, ...(capacity.gpus > 0 && { gpus }) })
+        expectRunToMatch({
+          capacity: resourcesOf(capacity),
+          frameworks: rows.map((item) => ({ name: item.name, demand: resourcesOf(item), weight: item.weight })),
+        })
+      }),
       { numRuns: 150 },
     )
   })
@@ -106,34 +110,148 @@ describe('the DRF exercise', () => {
 
 describe('the fields of the DRF exercise', () => {
   it('accept an amount with its unit', () => {
-    expect(parseDrfNumber('mem_gb', ' 4.5 GB')).toEqual({ ok: true, value: 4.5 })
-    expect(parseDrfNumber('mem_gb', '512 MB')).toEqual({ ok: true, value: 0.5 })
+    expect(parseAmount('mem_gb', ' 4.5 GB')).toEqual({ ok: true, value: 4.5 })
+    expect(parseAmount('mem_gb', '512 MB')).toEqual({ ok: true, value: 0.5 })
   })
 
   it.each(['cpus', 'mem_gb'])('explain why %s cannot be 0, and name an accepted amount', (field) => {
-    const { error } = parseDrfNumber(field, '0')
+    const { error } = parseAmount(field, '0')
     expect(error).toMatchSnapshot()
-    expect(parseDrfNumber(field, /\d+\.\d+/.exec(error)[0]).ok).toBe(true)
+    expect(parseAmount(field, /\d+\.\d+/.exec(error)[0]).ok).toBe(true)
   })
 
   it.each(['', '.', '0', '-1', '1e9', '0.1234', '512 CPUs', '100001'])('reject “%s” as memory', (text) => {
-    expect(parseDrfNumber('mem_gb', text).ok).toBe(false)
+    expect(parseAmount('mem_gb', text).ok).toBe(false)
   })
 
   it.each(['A', '', 'master', 'S1', 'constructor', 'a.b', '*b*'])('reject “%s” as the name after A', (name) => {
-    expect(parseDrfFrameworkRows([['A'], [name]], []).ok).toBe(false)
+    expect(parseFrameworks(`A\t1\t1\n${name}\t1\t1`, false, 6).ok).toBe(false)
   })
 
   it('survive a round trip through the URL', () => {
-    const input = drfExerciseUrlCodec.read('gpus=4&frameworks=User 1,1.5,2,3,1')
-    expect(input.frameworks).toEqual([{ name: 'User 1', cpus: 1.5, mem_gb: 2, weight: 3, gpus: 1 }])
-    expect(drfExerciseUrlCodec.parse(drfExerciseUrlCodec.format(input))).toEqual({ state: input, errors: [] })
+    const url = 'gpus=4&frameworks=User 1,1.5,2,3,1'
+    expect(exerciseAt(url).frameworks).toEqual([
+      { name: 'User 1', demand: { cpus: 1.5, mem_gb: 2, gpus: 1 }, weight: 3 },
+    ])
+    const written = form.codec.format(form.codec.read(url))
+    expect([exerciseAt(written), form.codec.parse(written).errors]).toEqual([exerciseAt(url), []])
+  })
+
+  it('let one line have a weight or GPUs that the other lines omit', () => {
+    expect(parseFrameworks('A: 1 CPU, 4 GB, 2x\nB: 3 CPUs, 1 GB, 1 GPU', true, 6).value).toEqual([
+      { name: 'A', demand: { cpus: 1, mem_gb: 4, gpus: 0 }, weight: 2 },
+      { name: 'B', demand: { cpus: 3, mem_gb: 1, gpus: 1 }, weight: 1 },
+    ])
+  })
+
+  it('refuse a demand for GPUs if the cluster has none', () => {
+    expect(parseFrameworks('A: 1 CPU, 4 GB, 1 GPU', false, 6).error).toMatch(/cluster has none/)
   })
 })
 
-it('withAgentCapacity changes one agent or all agents', () => {
+describe('a URL state of version 1.1', () => {
+  it.each([
+    [
+      '',
+      {
+        shares: [
+          { name: 'A', tasks: 3, dominant: 0.6666666666666666 },
+          { name: 'B', tasks: 2, dominant: 0.6666666666666666 },
+        ],
+        free: { cpus: 0, mem_gb: 4 },
+      },
+    ],
+    [
+      'cpus=12',
+      {
+        shares: [
+          { name: 'A', tasks: 3, dominant: 0.6666666666666666 },
+          { name: 'B', tasks: 3, dominant: 0.75 },
+        ],
+        free: { cpus: 0, mem_gb: 3 },
+      },
+    ],
+    [
+      'gpus=4',
+      {
+        shares: [
+          { name: 'A', tasks: 3, dominant: 0.6666666666666666 },
+          { name: 'B', tasks: 2, dominant: 0.6666666666666666 },
+        ],
+        free: { cpus: 0, mem_gb: 4, gpus: 4 },
+      },
+    ],
+    [
+      'frameworks=User 1,1.5,2,3,1',
+      { shares: [{ name: 'User 1', tasks: 6, dominant: 1 }], free: { cpus: 0, mem_gb: 6 } },
+    ],
+    [
+      'gpus=4&frameworks=A,1,4,1,2;B,3,1,1,0',
+      {
+        shares: [
+          { name: 'A', tasks: 2, dominant: 1 },
+          { name: 'B', tasks: 2, dominant: 0.6666666666666666 },
+        ],
+        free: { cpus: 1, mem_gb: 8, gpus: 0 },
+      },
+    ],
+    [
+      'cpus=0.5',
+      {
+        shares: [
+          { name: 'A', tasks: 0, dominant: 0 },
+          { name: 'B', tasks: 0, dominant: 0 },
+        ],
+        free: { cpus: 0.5, mem_gb: 18 },
+      },
+    ],
+    [
+      'cpus=1000&mem_gb=2000',
+      {
+        shares: [
+          { name: 'A', tasks: 180, dominant: 0.36 },
+          { name: 'B', tasks: 120, dominant: 0.36 },
+        ],
+        free: { cpus: 460, mem_gb: 1160 },
+      },
+    ],
+    [
+      'frameworks=job-1,1,512 MB,2x;Total,2,2,1',
+      {
+        shares: [
+          { name: 'job-1', tasks: 5, dominant: 0.5555555555555556 },
+          { name: 'Total', tasks: 2, dominant: 0.4444444444444444 },
+        ],
+        free: { cpus: 0, mem_gb: 11.5 },
+      },
+    ],
+  ])('“%s” keeps its results', (url, results) => {
+    expect(computeOwnValuesResults(form, url)).toEqual(results)
+  })
+
+  it.each([
+    [
+      'cpus=24&mem_gb=36&gpus=0&frameworks=A%2C1%2C4%2C1%2C0%3BB%2C3%2C1%2C2%2C0',
+      'DRF gives 6 tasks to A and 6 tasks to B.',
+    ],
+    ['cpus=0.5', 'No task fits, because each task needs more of a resource than the cluster has.'],
+    ['cpus=1000&mem_gb=2000', 'In the first 300 rounds, DRF gives 180 tasks to A and 120 tasks to B.'],
+  ])('“%s” keeps its sentence', (url, sentence) => {
+    expect(stripHeadlineMarkup(form.solve(form.codec.read(url)).problem.worked.headline)).toBe(sentence)
+  })
+
+  it('keeps its values', () => {
+    expect(form.codec.read('cpus=24&mem_gb=36&gpus=0&frameworks=A,1,4,1,0;B,3,1,2,0').typed).toEqual({
+      cpus: '24',
+      mem_gb: '36',
+      gpus: '0',
+      frameworks: 'A: 1 CPU, 4 GB\nB: 3 CPU, 1 GB, 2x',
+    })
+  })
+})
+
+it('withAgentCapacity changes one agent', () => {
   const { config } = mesosScenario({ agents: { count: 2, cpus: 4, mem_gb: 8 } })
-  expect(withAgentCapacity(config, undefined, 'cpus', 6).agents).toEqual({ count: 2, cpus: 6, mem_gb: 8 })
   expect(withAgentCapacity(config, 'S2', 'mem_gb', 1).agents).toEqual([
     { name: 'S1', cpus: 4, mem_gb: 8 },
     { name: 'S2', cpus: 4, mem_gb: 1 },

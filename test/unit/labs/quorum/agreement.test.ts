@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { toScenarioDocument } from '../../../../src/engine/scenario/scenario.ts'
-import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
 import {
   checkQuorumOverlap,
@@ -15,6 +14,7 @@ import {
 import { probabilityOfDisjointQuorums } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { versionWrittenByPut } from '../../../../src/protocols/quorum/invariants/checkOperation.ts'
 import { quorumProperties } from '../../../../src/protocols/quorum/invariants/properties.ts'
+import { withQuorumConfig, withReplicaCount } from '../../../../src/protocols/quorum/scenarioEdits.ts'
 import { hasVersionOrNewer, isSamePut } from '../../../../src/protocols/quorum/versions.ts'
 import { publicScenario, publicScenarioNames, read } from '../../../support/scenarios.ts'
 import { recordedQuorum } from '../../protocols/quorum/support.ts'

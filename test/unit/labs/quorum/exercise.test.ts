@@ -7,25 +7,20 @@ import {
   listLegalQuorumSizes,
   probabilityOfNoQuorum,
 } from '../../../../src/experiments/quorum/voting.ts'
-import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
-import {
-  formatLiveSetsProbabilityFormula,
-  formatProbabilityAsPercent,
-} from '../../../../src/labs/quorum/pages/exercise/probabilityText.ts'
-import {
-  parseFailureProbability,
-  quorumExerciseUrlCodec,
-  quorumSystemOfExercise,
-} from '../../../../src/page-models/quorum/exercise/exerciseState.ts'
-import { parseQuorumRequestList } from '../../../../src/page-models/quorum/exercise/requestList.ts'
 import {
   simulateCrashesUntilNoQuorum,
   simulateWorstCaseQuorumOverlap,
 } from '../../../../src/problems/quorum/exerciseRuns.ts'
+import {
+  formatLiveSetsProbabilityFormula,
+  formatProbabilityAsPercent,
+  parseFailureProbability,
+} from '../../../../src/problems/quorum/probabilityText.ts'
+import { parseQuorumRequestList } from '../../../../src/problems/quorum/requestList.ts'
+import { withQuorumConfig, withReplicaCount } from '../../../../src/protocols/quorum/scenarioEdits.ts'
+import { quorumSystemOf } from '../../../support/quorumSystem.ts'
 import { read } from '../../../support/scenarios.ts'
 import { put, quorumResult, quorumScenario } from '../../protocols/quorum/support.ts'
-
-const systemOf = (query: string) => quorumSystemOfExercise(quorumExerciseUrlCodec.read(query))
 
 test('N = 8 has 36 pairs with R + W > N, and 26 that also have W > N/2', () => {
   const count = (rule) => listLegalQuorumSizes(8, rule).flatMap(({ reads }) => reads).length
@@ -35,7 +30,7 @@ test('N = 8 has 36 pairs with R + W > N, and 26 that also have W > N/2', () => {
 test.each([1, 4, 5])('with N = %i, a pair is illegal exactly if its run shows a conflict', { tags: ['slow'] }, (n) => {
   for (let w = 1; w <= n; w++)
     for (let r = 1; r <= n; r++) {
-      const { scenario } = simulateWorstCaseQuorumOverlap(systemOf(`n=${n}&w=${w}&r=${r}`), 'both')
+      const { scenario } = simulateWorstCaseQuorumOverlap(quorumSystemOf(`n=${n}&w=${w}&r=${r}`), 'both')
       const [, , get, secondPut] = quorumResult(read(scenario)).operations
       const conflict = get.outcome === 'stale' ? 'readWrite' : secondPut.status === 'ok' ? 'writeWrite' : undefined
       expect(findViolatedQuorumCondition(n, w, r, 'both')).toBe(conflict)
@@ -43,14 +38,14 @@ test.each([1, 4, 5])('with N = %i, a pair is illegal exactly if its run shows a 
 })
 
 test('the worst case with votes finds quorums that do not overlap', () => {
-  const { outcomes } = simulateWorstCaseQuorumOverlap(systemOf('n=3&votes=3+2+2&w=4&r=3'), 'readWrite')
+  const { outcomes } = simulateWorstCaseQuorumOverlap(quorumSystemOf('n=3&votes=3+2+2&w=4&r=3'), 'readWrite')
   expect(outcomes.at(-1)).toMatchObject({ isStale: true, repliedBy: ['N1'] })
 })
 
 test('the probability of blocking equals the sum over all sets of crashed replicas in the engine', {
   tags: ['slow'],
 }, () => {
-  const system = systemOf('n=4&votes=3+1+1+1&w=4&r=3')
+  const system = quorumSystemOf('n=4&votes=3+1+1+1&w=4&r=3')
   const blocked = [0, 0]
   for (let bits = 0; bits < 16; bits++) {
     const nodes = system.nodes.filter((_, i) => bits & (1 << i))
@@ -69,7 +64,7 @@ test('the probability of blocking equals the sum over all sets of crashed replic
 test.each(['n=5&w=4&r=2', 'n=4&votes=3+1+1+1&w=4&r=3', 'n=1', 'n=3&votes=1+0+0'])(
   'the run for %s loses each quorum after the tolerated failures',
   (query) => {
-    const system = systemOf(query)
+    const system = quorumSystemOf(query)
     const { outcomes } = simulateCrashesUntilNoQuorum(system)
     for (const [verb, need] of [
       ['put', system.w],
@@ -86,7 +81,7 @@ test.each(['n=5&w=4&r=2', 'n=4&votes=3+1+1+1&w=4&r=3', 'n=1', 'n=3&votes=1+0+0']
 )
 
 test('a list of requests is read in the forms that problem sheets use', () => {
-  const system = systemOf('n=3')
+  const system = quorumSystemOf('n=3')
   const { value } = parseQuorumRequestList(
     '1. Crash N3\nwrite(1) at ALL; put 2 W = 2\n\ncrash 2\nget quorum\nread R=1 from n1',
     system,
@@ -107,7 +102,7 @@ test('an invalid line is named', () => {
     'get from',
     'get;'.repeat(21),
   ]
-  expect(lists.map((text) => parseQuorumRequestList(text, systemOf('n=3')).error)).toMatchSnapshot()
+  expect(lists.map((text) => parseQuorumRequestList(text, quorumSystemOf('n=3')).error)).toMatchSnapshot()
 })
 
 test('a probability is a fraction or a percentage', () => {

@@ -2,9 +2,12 @@ import { range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
+import {
+  buildQuorumSliderScenario,
+  findChosenQuorums,
+} from '../../../../src/experiments/quorum/sliders/sliderScenario.ts'
 import { buildQuorumRequestItems } from '../../../../src/labs/quorum/actions/requestActions.ts'
 import { resizeQuorums, toggleReplicaInQuorum } from '../../../../src/labs/quorum/sliders/quorumChoice.ts'
-import { buildQuorumSliderScenario, findChosenQuorums } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import { formatChosenQuorumsHeadline } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { MAX_SENTENCE_LENGTH } from '../../../../src/ui/narration/Narration.tsx'

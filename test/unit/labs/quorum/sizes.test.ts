@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Scenario } from '../../../../src/engine/scenario/scenario.ts'
 import { createReplicaCountEditor } from '../../../../src/labs/quorum/actions/replicaCountEditor.ts'
-import { withQuorumConfig, withReplicaCount } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
 import { explainWhyNoStalenessTable, replicationGuaranteeOf } from '../../../../src/labs/quorum/model/guarantee.ts'
 import {
   describeQuorumGuarantee,
@@ -10,6 +9,7 @@ import {
   listConditionsForFreshReads,
 } from '../../../../src/labs/quorum/model/stalenessText.ts'
 import type { QuorumConfig } from '../../../../src/protocols/quorum/config.ts'
+import { withQuorumConfig, withReplicaCount } from '../../../../src/protocols/quorum/scenarioEdits.ts'
 import { publicScenario, publicScenarioNames, validationErrors } from '../../../support/scenarios.ts'
 
 const configOf = ({ config }: { config: unknown }) => config as QuorumConfig

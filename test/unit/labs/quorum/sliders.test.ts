@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
 import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
 import { doAllResultChecksPass, resultSnapshotOfFrame } from '../../../../src/engine/run/resultSnapshot.ts'
-import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
-import { layOutQuorumPair, withSlidingOutlines } from '../../../../src/labs/quorum/layout/pairShapes.ts'
-import { replicaIndexToName } from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
+import { replicaIndexToName } from '../../../../src/experiments/quorum/quorumPair.ts'
 import {
   buildQuorumSliderScenario,
   lastStepOfInitialWrite,
-} from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
+} from '../../../../src/experiments/quorum/sliders/sliderScenario.ts'
+import {
+  findLeastOverlappingQuorums,
+  findSizesWithOppositeOverlapResult,
+} from '../../../../src/experiments/quorum/sliders/worstCase.ts'
+import { MAX_REPLICAS_ON_SLIDER } from '../../../../src/labs/quorum/actions/scenarioEdits.ts'
+import { layOutQuorumPair, withSlidingOutlines } from '../../../../src/labs/quorum/layout/pairShapes.ts'
 import {
   describeSizesWithOppositeOverlapResult,
   formatCountOfQuorumsThatMissWrite,
   formatLeastQuorumOverlapHeadline,
 } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import { computeQuorumTradeoffs } from '../../../../src/labs/quorum/sliders/tradeoffs.ts'
-import {
-  findLeastOverlappingQuorums,
-  findSizesWithOppositeOverlapResult,
-} from '../../../../src/labs/quorum/sliders/worstCase.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
 import { locateKeySteps } from '../../../../src/narration/story/keyStepClaims.ts'
 import { publicScenario, recorded } from '../../../support/scenarios.ts'

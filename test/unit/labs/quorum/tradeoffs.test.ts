@@ -1,5 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import {
+  describeQuorumPair,
+  formatReplicaNamesByIndex,
+  getIntactReplicasInOverlap,
+  quorumPairFromBitmasks,
+  quorumPairWithLeastOverlap,
+  replicasInBothQuorums,
+} from '../../../../src/experiments/quorum/quorumPair.ts'
+import {
   quorumCalculatorUrlCodec,
   withQuorumParameters,
 } from '../../../../src/labs/quorum/pages/explore/exploreSettings.ts'
@@ -14,14 +22,6 @@ import {
   scenarioForQuorumPair,
   scenarioUrlForQuorumPair,
 } from '../../../../src/labs/quorum/pages/explore/pairScenario.ts'
-import {
-  describeQuorumPair,
-  formatReplicaNamesByIndex,
-  getIntactReplicasInOverlap,
-  quorumPairFromBitmasks,
-  quorumPairWithLeastOverlap,
-  replicasInBothQuorums,
-} from '../../../../src/labs/quorum/pages/explore/quorumPair.ts'
 import { formatLeastQuorumOverlapHeadline } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import { computeQuorumOverlapMatrix } from '../../../../src/protocols/quorum/combinatorics.ts'
 import { parseLink } from '../../../../src/store/url/link.ts'

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { buildQuorumSliderScenario } from '../../../../src/experiments/quorum/sliders/sliderScenario.ts'
 import { explain } from '../../../../src/index.ts'
 import { displayedOperationsAt } from '../../../../src/labs/quorum/model/displayedOperations.ts'
-import { buildQuorumSliderScenario } from '../../../../src/labs/quorum/sliders/sliderScenario.ts'
 import {
   applyRandomFaults,
   changeLesson,

@@ -7,26 +7,25 @@ import { Button } from '../../../../ui/controls/Button.tsx'
 import { addAssignmentSections } from '../../../assignments/teacher/assignmentDraft.ts'
 import { ChooseItemsDialog } from '../../../assignments/teacher/ChooseItemsDialog.tsx'
 import { OwnProblemDialog } from '../../../practice/own/OwnProblemDialog.tsx'
-import { createOwnProblemStop } from '../../../practice/own/ownProblemDraft.ts'
+import { createStopOfProblem } from '../../../practice/own/problemStops.ts'
 import { AppMenu, AppMenuItem, AppMenuSeparator } from '../../../shell/AppMenu.tsx'
 import { choosePdfToImport } from '../draftCommands.ts'
+import { listStopsByNearness } from '../draftSystems.ts'
 import { addStopAfterSelection } from '../editorActions.ts'
 import { editDraft, useLectureEditor } from '../editorStore.ts'
 import { NEW_LECTURE_SECTION } from '../model/addStop.ts'
 import { insertDraftSection } from '../model/draftEdits.ts'
-import { createDraftSection, type DraftItemId, listDraftStops } from '../model/lectureDraft.ts'
+import { createDraftSection, type DraftItemId } from '../model/lectureDraft.ts'
 import { NEW_PRACTICE_STOP, NEW_QUESTION_STOP, NEW_TEXT_STOP } from '../model/newScreens.ts'
 import { AddLectureStopDialog } from './AddLectureStopDialog.tsx'
 
 /** The problems of one sheet often share their values, so a new problem starts with those of the last one. */
 function findLastOwnProblem() {
-  const { draft } = useLectureEditor.getState()
-  return (draft ? listDraftStops(draft) : [])
-    .flatMap(({ practice: typeId, beats }) => {
-      const own = findOwnProblem(beats[0])
-      return typeId && own ? [{ typeId, own }] : []
-    })
-    .at(-1)
+  const { draft, selected } = useLectureEditor.getState()
+  return (draft ? listStopsByNearness(draft, selected) : []).flatMap(({ practice: typeId, beats }) => {
+    const own = findOwnProblem(beats[0])
+    return typeId && own ? [{ typeId, own }] : []
+  })[0]
 }
 
 export function AddToLectureMenu({
@@ -89,7 +88,7 @@ export function AddToLectureMenu({
             Prepared items…
           </AppMenuItem>
         )}
-        <AppMenuItem hint="A built-in scenario or page" onSelect={() => setQuery('')}>
+        <AppMenuItem hint="A built-in lesson or page" onSelect={() => setQuery('')}>
           {isAssignment ? 'Run or page…' : 'Stop…'}
         </AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_TEXT_STOP)}>{isAssignment ? 'Text' : 'Text screen'}</AppMenuItem>
@@ -97,7 +96,12 @@ export function AddToLectureMenu({
           Question
         </AppMenuItem>
         <AppMenuItem onSelect={addStop(NEW_PRACTICE_STOP)}>Practice problem</AppMenuItem>
-        <AppMenuItem hint="The simulator supplies the answer key" onSelect={() => setIsWritingProblem(true)}>
+        <AppMenuItem
+          hint={
+            isAssignment ? 'The simulator supplies the answer key' : 'A solution, a run or a question with your numbers'
+          }
+          onSelect={() => setIsWritingProblem(true)}
+        >
           Problem with your own values…
         </AppMenuItem>
         {!isAssignment && <AppMenuItem onSelect={() => setQuery('Live system:')}>Live system…</AppMenuItem>}
@@ -114,8 +118,8 @@ export function AddToLectureMenu({
       {isWritingProblem && (
         <OwnProblemDialog
           initial={findLastOwnProblem()}
-          isNew
-          onSave={(type, own) => addStopAfterSelection(createOwnProblemStop(type, own))}
+          uses={isAssignment ? ['question'] : ['solution', 'run', 'question']}
+          onSave={async (problem) => addStopAfterSelection(await createStopOfProblem(problem))}
           onClose={closeDialog}
         />
       )}

@@ -1,4 +1,4 @@
-import { Plus, TriangleAlert } from 'lucide-react'
+import { Copy, Plus, TriangleAlert } from 'lucide-react'
 import { flushSync } from 'react-dom'
 import { isQuestionKind } from '../../../../engine/lecture/lectureKeyStep.ts'
 import { idsOfItems } from '../../../../engine/text/collections.ts'
@@ -6,6 +6,7 @@ import { capitalize } from '../../../../engine/text/plural.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { PlainHeadline } from '../../../../ui/formula/PlainHeadline.tsx'
 import type { LectureStopAnalysis } from '../analyzeLectureStop.ts'
+import { duplicateDraftStop } from '../editorActions.ts'
 import { editDraft, useEditorTerms } from '../editorStore.ts'
 import { describeKeyStepProblem } from '../model/describeKeyStepProblem.ts'
 import { insertDraftKeyStep } from '../model/draftEdits.ts'
@@ -50,6 +51,10 @@ export function KeyStepListOfLectureStop({ section, stop, current, analysis }: P
             {addsAnswer ? `Add an answer ${terms.screen}` : `Add a ${terms.screen}`}
           </Button>
         )}
+        <Button weight="quiet" onClick={() => duplicateDraftStop(stop)}>
+          <Copy size={16} />
+          Duplicate {terms.stop}
+        </Button>
         <MoveAndRemoveButtons id={stop.id} noun={terms.stop} showsNoun />
       </div>
       <ol aria-label={title}>

@@ -2,7 +2,6 @@ import { Plus } from 'lucide-react'
 import { type ComponentProps, useEffect, useState } from 'react'
 import { hasFigure, hasTitleScreen } from '../../../../engine/lecture/lecture.ts'
 import { capitalize } from '../../../../engine/text/plural.ts'
-import { EXERCISE_PAGES } from '../../../../labs/topics.ts'
 import { showLoadErrorNotice } from '../../../../store/notices.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { combineCleanups, listenToWindow } from '../../../../ui/dom/listenToWindow.ts'
@@ -113,23 +112,14 @@ function EditorColumns({ draft }: { draft: LectureDraft }) {
             <p>
               This lecture has no stops yet. A stop is a run, a page, a text or a question that you show to the class.
             </p>
-            <p>Choose “Add”, drop your slides here as a PDF, or start from an existing lecture:</p>
+            <p>Choose “Add” for a lesson or a problem with your own values.</p>
+            <p>You can also drop your slides here as a PDF, or start from an existing lecture:</p>
             <NewLectureDraftButtons />
           </div>
         )}
         {stop?.kind === 'pdf' && <SuggestedLessons key={`${stop.id} ${stop.pdf.file}`} id={stop.id} pdf={stop.pdf} />}
         {section && stop && keyStep && stop.kind !== 'pdf' && (
           <KeyStepListOfLectureStop section={section} stop={stop} current={keyStep} analysis={analysisState.analysis} />
-        )}
-        {!draft.assignment && (
-          <fieldset className={styles.exercises}>
-            <legend>Add an exercise with your own numbers</legend>
-            {EXERCISE_PAGES.map(({ subject, lab, page }) => (
-              <Button key={subject} onClick={() => void startChoosingLectureStep({ page: `${lab}/${page}` })}>
-                {subject}
-              </Button>
-            ))}
-          </fieldset>
         )}
       </section>
       <section className={styles.form} aria-label={`Selected ${terms.screen}`}>

@@ -1,10 +1,10 @@
 import { type ReactElement, useState } from 'react'
 import type { OwnProblem } from '../../../../engine/lecture/ownProblem.ts'
 import { findById } from '../../../../engine/text/collections.ts'
-import type { ExerciseType } from '../../../../problems/definition.ts'
 import { EXERCISE_TYPES } from '../../../../problems/exerciseTypes.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { OwnProblemDialog } from '../../../practice/own/OwnProblemDialog.tsx'
+import type { ProblemToAdd } from '../../../practice/own/problemStops.ts'
 import { editDraft, useLectureEditor } from '../editorStore.ts'
 import { updateDraftKeyStep, updateDraftStop } from '../model/draftEdits.ts'
 import type { DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
@@ -21,7 +21,7 @@ export function OwnProblemFields({ stop, keyStep, own }: Props): ReactElement {
   const isAssignment = useLectureEditor(({ draft }) => draft?.assignment !== undefined)
   const { practice: typeId = '' } = stop
 
-  function save(type: ExerciseType, changed: OwnProblem): boolean {
+  function save({ type, own: changed }: ProblemToAdd): boolean {
     // A title or headline that the teacher has not changed follows the type.
     const follow = (text: string) => (text === findById(EXERCISE_TYPES, typeId)?.title ? type.title : text)
     return editDraft(
@@ -46,9 +46,7 @@ export function OwnProblemFields({ stop, keyStep, own }: Props): ReactElement {
           If you change the values or add a part after handing out, earlier answers become undecided.
         </p>
       )}
-      {isEditing && (
-        <OwnProblemDialog initial={{ typeId, own }} isNew={false} onSave={save} onClose={() => setIsEditing(false)} />
-      )}
+      {isEditing && <OwnProblemDialog initial={{ typeId, own }} onSave={save} onClose={() => setIsEditing(false)} />}
     </div>
   )
 }

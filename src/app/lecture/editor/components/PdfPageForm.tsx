@@ -1,8 +1,10 @@
 import type { ReactElement } from 'react'
+import { flushSync } from 'react-dom'
 import { LECTURE_LIMITS } from '../../../../engine/lecture/lectureSchema.ts'
 import { SCENARIO_LIMITS } from '../../../../engine/scenario/schema.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
 import { chooseReplacementOfPdf } from '../draftCommands.ts'
+import { duplicateDraftStop } from '../editorActions.ts'
 import { editDraft, editKeyStep } from '../editorStore.ts'
 import { updateDraftStop } from '../model/draftEdits.ts'
 import type { DraftKeyStep, DraftLectureStop } from '../model/lectureDraft.ts'
@@ -15,7 +17,13 @@ interface Props {
   readonly keyStep: DraftKeyStep
 }
 
-export function PdfPageForm({ stop: { id, title, optional, pdf }, keyStep }: Props): ReactElement {
+export function PdfPageForm({ stop, keyStep }: Props): ReactElement {
+  const { id, title, optional, pdf } = stop
+  function duplicate(): void {
+    flushSync(() => duplicateDraftStop(stop))
+    // The copy has a form of its own, so this button is unmounted.
+    document.querySelector<HTMLElement>('[data-select][aria-current="true"]')?.focus()
+  }
   return (
     <>
       <div className={form.heading}>
@@ -48,6 +56,7 @@ export function PdfPageForm({ stop: { id, title, optional, pdf }, keyStep }: Pro
         />
       </div>
       <div className={styles.replace}>
+        <Button onClick={duplicate}>Duplicate page</Button>
         <Button onClick={() => chooseReplacementOfPdf(pdf.file)}>Replace the PDF…</Button>
         <small className={form.note}>Your runs, questions and notes stay with their pages.</small>
       </div>

@@ -1,6 +1,7 @@
 import type { CSSProperties, KeyboardEvent, ReactNode } from 'react'
 import { isNodeUp } from '../../../../engine/kernel/world.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
+import { useNotation } from '../../../../ui/narration/useNotation.ts'
 import type { DisplayedFingerRow, FingerTableColumnName, FingerTableLayout } from '../../layout/fingerTableLayout.ts'
 import type { FingerIndexRange } from '../../model/fingerRows.ts'
 import {
@@ -31,6 +32,7 @@ export function FingerTable({
   frame: ChordFrame
 }) {
   const { owner, rows, soughtKey } = table
+  const { formatNode } = useNotation()
   const bits = rows.length
   const firstFinger = getFirstFingerNumber(frame)
   const isHighlighted = (line: DisplayedFingerRow) => highlight !== undefined && fingerRangesOverlap(line, highlight)
@@ -80,7 +82,7 @@ export function FingerTable({
     <table
       className={`${styles.table} ${styles[shape]} ${highlight ? styles[highlight.tone] : ''}`}
       style={{ '--row-height': rowHeight } as CSSProperties}
-      aria-label={`Finger table of node ${owner}. Use the up and down arrow keys to highlight a finger on the ring.`}
+      aria-label={`Finger table of node ${formatNode(owner)}. Use the up and down arrow keys to highlight a finger on the ring.`}
       // biome-ignore lint/a11y/noNoninteractiveTabindex: the table is one tab stop, in which the arrow keys select a row
       tabIndex={0}
       onKeyDown={selectByKey}
@@ -142,12 +144,13 @@ interface EntryProps {
 
 function Entry({ line, frame, isChip, isLit }: EntryProps) {
   const { before, after } = line
+  const { formatNode } = useNotation()
   const isDown = after !== undefined && !isNodeUp(frame, after)
   return (
     <>
       {isFingerChanged(line) && before !== undefined && (
         <span className={styles.before}>
-          <s>{before}</s> <span aria-hidden="true">→</span>
+          <s>{formatNode(before)}</s> <span aria-hidden="true">→</span>
           <span className="visually-hidden">changes to</span>{' '}
         </span>
       )}
@@ -159,9 +162,9 @@ function Entry({ line, frame, isChip, isLit }: EntryProps) {
       {after !== undefined && (
         <b
           className={isChip ? styles.chip : isDown ? styles.down : undefined}
-          title={isDown ? `Node ${after} is down` : undefined}
+          title={isDown ? `Node ${formatNode(after)} is down` : undefined}
         >
-          {isChip ? <NodeChip address={after} tone={isDown ? 'down' : isLit ? 'plain' : 'faint'} /> : after}
+          {isChip ? <NodeChip address={after} tone={isDown ? 'down' : isLit ? 'plain' : 'faint'} /> : formatNode(after)}
         </b>
       )}
     </>

@@ -4,6 +4,7 @@ import { successorListOf } from '../../../../protocols/chord/state.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { jumpToStep } from '../../../../store/player/player.ts'
 import { Button } from '../../../../ui/controls/Button.tsx'
+import { useNotation } from '../../../../ui/narration/useNotation.ts'
 import { usePermissions } from '../../../../ui/page/usePermissions.ts'
 import {
   FINGER_TABLE_HEADING_HEIGHT,
@@ -57,6 +58,7 @@ export function FingerTablePanel({
   hasIntervals,
 }: FingerTablePanelProps) {
   const { owner, stale, usedSuccessor } = view.table
+  const { formatNode } = useNotation()
   const state = frame.state(owner)
   const { canEdit, canInspect, canExplore } = usePermissions()
   const completion =
@@ -78,7 +80,12 @@ export function FingerTablePanel({
   }
   const spare = height - FINGER_TABLE_HEADING_HEIGHT - getPreferredFingerRowsHeight(view.table)
   const footerHeight = panel.isBelowRing ? 0 : clamp(spare, FOOTER_HEIGHT.min, FOOTER_HEIGHT.max)
-  const layout = layOutFingerTable(view.table, { width, height: height - footerHeight }, hasIntervals)
+  const layout = layOutFingerTable(
+    view.table,
+    { width, height: height - footerHeight },
+    hasIntervals,
+    formatNode(owner) !== `${owner}`,
+  )
   const maxBars = Math.floor((footerHeight - DISTANCE_CHART.title) / DISTANCE_CHART.row)
   const isExplained = footerHeight >= MIN_HEIGHT_FOR_EXPLANATION[completion === undefined ? 'alone' : 'withButton']
   const unused = height - footerHeight - FINGER_TABLE_HEADING_HEIGHT - layout.lines.length * layout.rowHeight
@@ -86,7 +93,7 @@ export function FingerTablePanel({
   return (
     <section className={styles.panel} style={{ '--spread': spread } as CSSProperties}>
       <h2>
-        Finger table of node {owner}
+        Finger table of node {formatNode(owner)}
         {stale.size > 0 && ' (* stale)'}
       </h2>
       <FingerTable view={view} select={onPoint} layout={layout} frame={frame} />
@@ -96,7 +103,7 @@ export function FingerTablePanel({
           {successorListOf(state).map((id, i) => (
             <Fragment key={id}>
               {i === 0 ? ' ' : ', '}
-              {id === usedSuccessor ? <b>{id} (hop 1)</b> : id}
+              {id === usedSuccessor ? <b>{formatNode(id)} (hop 1)</b> : formatNode(id)}
             </Fragment>
           ))}
         </p>
@@ -110,7 +117,7 @@ export function FingerTablePanel({
           {canExplore && isExplained && !distances && !view.table.search && (
             <p className={styles.footer}>
               {stale.size > 0
-                ? `* Stale: a closer node has joined. Node ${owner} corrects this when it runs fix_fingers().`
+                ? `* Stale: a closer node has joined. Node ${formatNode(owner)} corrects this when it runs fix_fingers().`
                 : 'Each offset is twice the previous one. Click a node to see its table.'}
             </p>
           )}
@@ -127,13 +134,14 @@ export function FingerTablePanel({
 
 /** Shows the latest distances to the key as bars, on the scale of the lookup's first distance. */
 function DistanceChart({ distances: { key, nodes }, maxBars }: { distances: LookupDistances; maxBars: number }) {
+  const { formatNode, formatKey } = useNotation()
   return (
     <>
-      <h2 className={styles.chartTitle}>Clockwise distance to key {key}</h2>
+      <h2 className={styles.chartTitle}>Clockwise distance to key {formatKey(key)}</h2>
       <dl className={styles.distances}>
         {nodes.slice(-maxBars).map(({ id, distance }, i, shown) => (
           <div key={id} data-distance={distance}>
-            <dt>From node {id}</dt>
+            <dt>From node {formatNode(id)}</dt>
             <DistanceBar distance={distance} nodes={nodes} opacity={getDistanceOpacity(shown.length - 1 - i)} />
           </div>
         ))}
@@ -144,14 +152,15 @@ function DistanceChart({ distances: { key, nodes }, maxBars }: { distances: Look
 
 /** Shows the distance after every hop of a finished lookup. The owner lies past the key, so it has no bar. */
 function HopChart({ distances: { key, nodes, timeouts = [] } }: { distances: LookupDistances }) {
+  const { formatNode, formatKey } = useNotation()
   return (
     <>
-      <h2>Clockwise distance to key {key} after each hop</h2>
+      <h2>Clockwise distance to key {formatKey(key)} after each hop</h2>
       <dl className={`${styles.distances} ${styles.hops}`} data-timeouts={timeouts.length > 0 || undefined}>
         {nodes.map(({ id, distance }, hop) => (
           <div key={`${hop} ${id}`}>
             <dt>
-              <b>{hop === 0 ? 'Start' : `Hop ${hop}`}</b> <span>node {id}</span>
+              <b>{hop === 0 ? 'Start' : `Hop ${hop}`}</b> <span>node {formatNode(id)}</span>
               {Boolean(timeouts[hop]) && <em>{formatCount(timeouts[hop] ?? 0, 'timeout')}</em>}
             </dt>
             {hop === nodes.length - 1 ? (

@@ -155,7 +155,7 @@ export function RingReplicas({ replicas = [], replicaScale = 1, viewport }: Chor
       <FigureText
         x={side === 'left' ? -8.5 : 8.5}
         y={0}
-        text={key}
+        text={viewport.layout.notation?.formatKey(key) ?? key}
         tone={REPLICA_TEXT_TONES[tone]}
         size={viewport.layout.sizes.smallText}
         weight={600}

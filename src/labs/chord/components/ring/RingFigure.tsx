@@ -1,5 +1,8 @@
 import { memo, type ReactNode } from 'react'
+import type { Notation } from '../../../../engine/record/notation.ts'
+import { PLAIN_NOTATION } from '../../../../engine/record/notation.ts'
 import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
+import { estimateTextWidth } from '../../../../scene/graphics/fitText.ts'
 import {
   createCrossMarkSvgPath,
   curveSection,
@@ -63,14 +66,17 @@ export const RingFigure = memo(function RingFigure({
 }: RingFigureProps) {
   const { viewport, nodes, names, newcomer, pointers, fingers, keyTransfer, interval, measurements } = marks
   const { layout } = viewport
-  const { sizes } = layout
+  const { sizes, notation = PLAIN_NOTATION } = layout
   // A step that changes no state has no phase for changes, so its sector opens while the message leaves.
   const sectorPhase = pointers.some(({ tone }) => tone === 'new') ? 'changing' : 'settingOut'
   // A large node would hide a key beside it, and a key would hide a node that is only a dot. The target of a lookup
   // matters more than such a node.
   const hasLargeNodes = nodes.every(({ hasLabelInside }) => hasLabelInside)
   const drawKeys = (isOnTop: boolean) => (
-    <Keys keys={marks.keys.filter(({ tone }) => isOnTop === (hasLargeNodes || tone === 'target'))} />
+    <Keys
+      notation={notation}
+      keys={marks.keys.filter(({ tone }) => isOnTop === (hasLargeNodes || tone === 'target'))}
+    />
   )
   return (
     <g className={styles.ring}>
@@ -92,12 +98,12 @@ export const RingFigure = memo(function RingFigure({
       <RingReplicas {...marks} />
       {keyTransfer && <AnimatedKeyTransfer handover={keyTransfer} layout={layout} />}
       {names.map((label) => (
-        <Identifier key={label.id} id={label.id} label={label} sizes={sizes} />
+        <Identifier key={label.id} id={label.id} label={label} sizes={sizes} notation={notation} />
       ))}
       {newcomer && (
         // It has no `data-node` attribute, because it cannot be selected yet.
         <g data-newcomer={newcomer.id}>
-          <title>{`Node ${newcomer.id} has not joined the ring yet`}</title>
+          <title>{`Node ${notation.formatNode(newcomer.id)} has not joined the ring yet`}</title>
           <CircleAtPoint
             {...paintLine('joining', 1.75)}
             fill={TONES.inverse.tint}
@@ -105,12 +111,19 @@ export const RingFigure = memo(function RingFigure({
             at={newcomer.at}
             r={newcomer.radius}
           />
-          <Identifier {...newcomer} sizes={sizes} tone="joining" />
+          <Identifier {...newcomer} sizes={sizes} notation={notation} tone="joining" />
         </g>
       )}
       <g>
         {nodes.map((node) => (
-          <Node key={node.id} node={node} isChosen={node.id === chosen} isRunning={node.id === running} sizes={sizes} />
+          <Node
+            key={node.id}
+            node={node}
+            isChosen={node.id === chosen}
+            isRunning={node.id === running}
+            sizes={sizes}
+            notation={notation}
+          />
         ))}
       </g>
       {drawKeys(true)}
@@ -161,7 +174,7 @@ const KEY_STYLES = {
   unavailable: { size: 1.1, paint: { ...paintLine('failed', 1.4), fill: TONES.inverse.tint } },
 }
 
-function Keys({ keys }: Pick<ChordRingShapes, 'keys'>) {
+function Keys({ keys, notation }: Pick<ChordRingShapes, 'keys'> & { notation: Notation }) {
   const radius = keyDiamondRadius(keys.length)
   return keys.map(({ key, at, tone }) =>
     tone === 'identifier' ? (
@@ -176,7 +189,7 @@ function Keys({ keys }: Pick<ChordRingShapes, 'keys'>) {
         data-key={key}
         data-emphasis={tone}
       >
-        <title>{`Key ${key}`}</title>
+        <title>{notation.writeWithNames(`Key ${key}`)}</title>
       </path>
     ),
   )
@@ -253,6 +266,7 @@ function Finger({ finger: { from, to, range, curve, tone }, onPoint }: FingerPro
 
 interface IdentifierProps extends Pick<RingNodeShape, 'id' | 'label'>, Partial<Pick<RingNodeShape, 'at' | 'radius'>> {
   sizes: SizedRingLayout['sizes']
+  notation: Notation
   tone?: Tone
   weight?: number
 }
@@ -264,13 +278,17 @@ function Identifier({
   at = ORIGIN_POINT,
   radius = 0,
   sizes,
+  notation,
   weight = 600,
   tone = 'plain',
 }: IdentifierProps) {
+  const text = notation.formatNode(id)
+  // A letter makes the text wider than the circle was designed for.
+  const maxSize = text === `${id}` ? Infinity : (2 * radius - 6) / estimateTextWidth(text, 1)
   const place = label
     ? { ...rectCenter(label), size: sizes.nodeLabel, outline: 4 }
-    : { ...at, size: Math.max(0.81 * radius, sizes.smallText) }
-  return <FigureText {...place} text={id} tone={tone} weight={weight} anchor="middle" letterSpacing="-0.02em" />
+    : { ...at, size: Math.max(Math.min(0.81 * radius, maxSize), sizes.smallText) }
+  return <FigureText {...place} text={text} tone={tone} weight={weight} anchor="middle" letterSpacing="-0.02em" />
 }
 
 const EMPHASIS_STYLES = {
@@ -291,6 +309,7 @@ interface NodeProps {
   isChosen: boolean
   isRunning: boolean
   sizes: SizedRingLayout['sizes']
+  notation: Notation
 }
 
 /** Each step lays out all nodes again, but changes only a few. */
@@ -303,7 +322,7 @@ const listNodeProps = ({ node: { at, label, ...node }, ...props }: NodeProps) =>
 ]
 
 const Node = memo(
-  function Node({ node, isChosen, isRunning, sizes }: NodeProps) {
+  function Node({ node, isChosen, isRunning, sizes, notation }: NodeProps) {
     const { id, at, radius, label, hasLabelInside, status } = node
     const isActive = node.active || node.selected
     const { line, text, weight } = EMPHASIS_STYLES[isActive ? 'active' : hasLabelInside ? 'idle' : 'dot']
@@ -337,7 +356,13 @@ const Node = memo(
           </g>
         )}
         {(hasLabelInside || label) && (
-          <Identifier {...node} sizes={sizes} tone={STATUS_STYLES[status]?.tone ?? text} weight={weight} />
+          <Identifier
+            {...node}
+            sizes={sizes}
+            notation={notation}
+            tone={STATUS_STYLES[status]?.tone ?? text}
+            weight={weight}
+          />
         )}
       </g>
     )

@@ -10,6 +10,7 @@ import { createDiamondSvgPath } from '../../../../scene/graphics/ringGeometry.ts
 import { paintShape } from '../../../../scene/graphics/tones.ts'
 import { memoizeLast } from '../../../../scene/memoizeLast.ts'
 import { mainView } from '../../../../store/view.ts'
+import { useNotation } from '../../../../ui/narration/useNotation.ts'
 import type { DragBehavior, DropPreview } from '../../../../ui/stage/drag/dragBehavior.ts'
 import { CircleAtPoint } from '../../../dht/CircleAtPoint.tsx'
 import {
@@ -52,10 +53,11 @@ interface KeyHandleProps {
 
 /** The key at rest. It stays mounted during its drag, because a touch ends when its element is removed. */
 export function KeyHandle({ handle: { key, at, captions }, headingSize, isDragged }: KeyHandleProps) {
+  const { formatKey } = useNotation()
   return (
     <g className="screen-only" opacity={isDragged ? 0 : undefined} data-control>
       <g data-grip={KEY_GRIP}>
-        <title>{`Drag key ${key} along the ring to look up another key`}</title>
+        <title>{`Drag key ${formatKey(key)} along the ring to look up another key`}</title>
         <CircleAtPoint fill="transparent" at={at} r={KEY_HANDLE_RADIUS + 4} />
         <KeyMark at={at} />
       </g>

@@ -27,7 +27,7 @@ export function createRingNodeDragBehavior(
 ): DragBehavior<DhtId> | undefined {
   if (snapshot.statuses[findRingNodeIndex(snapshot, id) ?? -1] !== 'member') return undefined
   return {
-    title: `Move node ${id} along the ring`,
+    title: `Move node ${layout.notation?.formatNode(id) ?? id} along the ring`,
     start: id,
     targetAt: ({ to }) => findIdNearPoint(layout, to, SNAP_BACK_DISTANCE) ?? id,
     adjacentTarget: (newId, direction) => findAdjacentId(layout, newId, direction),

@@ -5,6 +5,7 @@ import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import type { DisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { NodeChip } from '../../../../ui/narration/NodeChip.tsx'
+import { useNotation } from '../../../../ui/narration/useNotation.ts'
 import { chipStyleForRingNodeStatus } from '../../model/nodeText.ts'
 import { getRingNodeStatus } from '../../model/ringSnapshot.ts'
 import { findPartsOfNewSuccessorList } from '../../model/successorListSource.ts'
@@ -30,6 +31,7 @@ interface SuccessorListPanelProps {
  * how that node builds its new list from the received list (CS162 slide 30).
  */
 export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPanelProps) {
+  const { write } = useNotation()
   const listOf = (id: DhtId) => getOldAndNewSuccessorList({ id, state: frame.state(id) as ChordState, focus })
   const chips = (list: readonly DhtId[], isFaint = false) =>
     list.map((id, i) => {
@@ -44,9 +46,9 @@ export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPa
     const { before, after, changed } = listOf(current)
     const copied = after.slice(inputs.own.length)
     return (
-      <Panel title={`Successor list of node ${current}`}>
+      <Panel title={write(`Successor list of node ${current}`)}>
         <Row label="Old list">{chips(before)}</Row>
-        <Row label={`Sent by node ${inputs.from}`}>
+        <Row label={write(`Sent by node ${inputs.from}`)}>
           <span className={styles.received}>{chips(inputs.list)}</span>
         </Row>
         <Row label="New list" isChanged={changed}>
@@ -65,7 +67,7 @@ export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPa
   if (ownList.length > MAX_ENTRIES_PER_ROW) {
     const firstLive = ownList.findIndex((id) => isNodeUp(frame, id))
     return (
-      <Panel title={`Successor list of node ${owner}`} className={styles.single}>
+      <Panel title={write(`Successor list of node ${owner}`)} className={styles.single}>
         {ownList.map((id, i) => (
           <Row key={i} label={`Entry ${i + 1}`} isCurrent={i === firstLive}>
             {chips([id])}
@@ -81,7 +83,7 @@ export function SuccessorListPanel({ frame, focus, ids, owner }: SuccessorListPa
   return (
     <Panel title="Successor lists">
       {ids.slice(first, first + MAX_ROWS).map((id) => (
-        <Row key={id} label={`Node ${id}`} isChanged={listOf(id).changed} isCurrent={id === owner}>
+        <Row key={id} label={write(`Node ${id}`)} isChanged={listOf(id).changed} isCurrent={id === owner}>
           {isNodeUp(frame, id) ? chips(listOf(id).after, id !== owner) : <small>down</small>}
         </Row>
       ))}

@@ -28,7 +28,7 @@ interface VariantColumnProps {
   index: number
   position: number
   /**
-   * Where the scenario came from, such as its built-in name. The "Open in the lab" link uses this name if the column
+   * Where the scenario came from, such as its built-in name. The "Open this run" link uses this name if the column
    * runs the unmodified scenario.
    */
   source: ScenarioSource
@@ -109,10 +109,10 @@ export function ChordVariantColumn({ comparison, index, position, source, chosen
             <a
               className={styles.open}
               href={`#${link}`}
-              aria-label={`Open in the lab: the ${variant} version`}
+              aria-label={`Open this run: the ${variant} version`}
               data-aside
             >
-              Open in the lab
+              Open this run
               <ArrowUpRight size={15} />
             </a>
           )}

@@ -57,8 +57,8 @@ export function ChordVariantsScenarioMenu({ chosen, onChoose }: VariantsScenario
             <DropdownMenu.Item className={menu.item} onSelect={compareCurrent}>
               Current scenario
               <span className={menu.hint}>
-                {current.scenario.title || 'The scenario that is open in the lab'}
-                {current.branch > 0 && `, branch ${current.branch + 1}`}
+                {current.scenario.title || 'The scenario that you opened last'}
+                {current.branch > 0 && `, run ${current.branch + 1}`}
               </span>
             </DropdownMenu.Item>
           </>

@@ -34,7 +34,7 @@ export async function loadVariantScenarioFromUrl(rest: string): Promise<VariantS
   try {
     await loadProtocol(LAB)
   } catch {
-    return failure('The Chord lab could not be loaded', ['Check your connection, then reload the page.'])
+    return failure('The Chord topic could not be loaded', ['Check your connection, then reload the page.'])
   }
   if (rest === '') return loadVariantComparisonScenario(CHORD_VARIANTS_PAGE_SCENARIOS[0].name, 0)
   const parsed = parseLink(`/${LAB}/${rest}`)

@@ -1,6 +1,6 @@
 import { groups } from 'd3-array'
 import type { ReactNode } from 'react'
-import type { DatanodeInRack } from '../../../../page-models/hdfs/write-exercise/fileWrite.ts'
+import type { DatanodeInRack } from '../../../../problems/hdfs/fileWrite.ts'
 import { columnOfRect, rowOfRect } from '../../../../scene/graphics/evenDivision.ts'
 import type { PixelRect } from '../../../../scene/graphics/geometry.ts'
 import { rectCenter, rectCenteredAt } from '../../../../scene/graphics/geometry.ts'

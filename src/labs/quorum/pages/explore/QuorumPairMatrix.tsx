@@ -1,12 +1,12 @@
 import { range } from 'd3-array'
 import { memo, type PointerEvent, useRef } from 'react'
+import type { WriteAndReadQuorumPair } from '../../../../experiments/quorum/quorumPair.ts'
+import { describeQuorumPair, formatReplicaNamesByIndex } from '../../../../experiments/quorum/quorumPair.ts'
 import { bitMaskToIndices, type QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { clamp } from '../../../../scene/graphics/geometry.ts'
 import { useElementSize } from '../../../../ui/hooks/useElementSize.ts'
 import { createGridKeyHandler, type GridCellPosition } from './gridNavigation.ts'
 import styles from './QuorumPairMatrix.module.css'
-import type { WriteAndReadQuorumPair } from './quorumPair.ts'
-import { describeQuorumPair, formatReplicaNamesByIndex } from './quorumPair.ts'
 
 /** The size of a cell, in pixels. */
 const CELL = { most: 30, least: 7 } as const

@@ -1,5 +1,10 @@
 import { useMemo, useState } from 'react'
 import { formatWithSeparators } from '../../../../engine/text/plural.ts'
+import {
+  describeQuorumPair,
+  formatReplicaNamesByIndex,
+  quorumPairFromBitmasks,
+} from '../../../../experiments/quorum/quorumPair.ts'
 import { computeQuorumOverlapMatrix, type QuorumOverlapMatrix } from '../../../../protocols/quorum/combinatorics.ts'
 import { QuorumPairFigure } from '../../components/QuorumPairFigure.tsx'
 import { DiskLossAndPartitionExplanations } from './DiskLossAndPartitionExplanations.tsx'
@@ -10,7 +15,6 @@ import { scenarioUrlForQuorumPair } from './pairScenario.ts'
 import matrixStyles from './QuorumPairMatrix.module.css'
 import { QuorumPairMatrix } from './QuorumPairMatrix.tsx'
 import styles from './QuorumSystemDetails.module.css'
-import { describeQuorumPair, formatReplicaNamesByIndex, quorumPairFromBitmasks } from './quorumPair.ts'
 import { StaleReadChanceEstimates } from './StaleReadChanceEstimates.tsx'
 
 interface QuorumSystemDetailsProps {

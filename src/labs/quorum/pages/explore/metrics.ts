@@ -1,15 +1,10 @@
 import { findById } from '../../../../engine/text/collections.ts'
 import { meanTimeOfKthReply } from '../../../../experiments/quorum/orderStatistics.ts'
 import { probabilityUnavailable } from '../../../../experiments/quorum/probability.ts'
-import type { ReplicaCountAndQuorumSizes } from '../../../../experiments/quorum/wars.ts'
+import type { QuorumSizesAndLostDisks } from '../../../../experiments/quorum/quorumPair.ts'
 import { getOrCompute } from '../../../../protocols/collections.ts'
 import { countToleratedFailures, worstCaseStaleReadProbability } from '../../../../protocols/quorum/combinatorics.ts'
 import { formatChartNumber } from '../../../../ui/formatChartNumber.ts'
-
-export interface QuorumSizesAndLostDisks extends ReplicaCountAndQuorumSizes {
-  /** The number of replicas that have lost the last write. At most W. */
-  readonly lost: number
-}
 
 export interface QuorumSystemParameters extends QuorumSizesAndLostDisks {
   /** The probability that a replica is down. */

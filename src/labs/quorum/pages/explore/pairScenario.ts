@@ -1,16 +1,16 @@
 import { range } from 'd3-array'
 import type { Scenario } from '../../../../engine/scenario/scenario.ts'
 import { SCENARIO_SCHEMA_VERSION } from '../../../../engine/scenario/scenario.ts'
-import type { QuorumActionInput } from '../../../../protocols/quorum/config.ts'
-import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
-import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
-import { QUORUM_SLIDER_DEMO_KEY as KEY } from '../../sliders/worstCase.ts'
 import {
   formatReplicaNamesByIndex,
   replicaIndexToName,
   replicasInBothQuorums,
   type WriteAndReadQuorumPair,
-} from './quorumPair.ts'
+} from '../../../../experiments/quorum/quorumPair.ts'
+import { QUORUM_SLIDER_DEMO_KEY as KEY } from '../../../../experiments/quorum/sliders/worstCase.ts'
+import type { QuorumActionInput } from '../../../../protocols/quorum/config.ts'
+import { QUORUM_LIMITS } from '../../../../protocols/quorum/config.ts'
+import { formatLinkToScenarioStart } from '../../../../store/url/link.ts'
 
 /**
  * Builds a scenario for one quorum pair. Every replica starts with v1. A put of v2 reaches exactly the write quorum,

@@ -21,7 +21,7 @@ type Props = LiveFigureProps<LiveQuorumFigureState>
 const CONCLUSION =
   'You met all goals. Writes are fast, and no read is stale. The cost: a small W needs a large R, so reads are slower, and they tolerate only N − R crashes.'
 
-const EXPLANATION = `This page requires only W + R > N, which prevents stale reads ${FRESH_READ_ASSUMPTIONS}. The exercise on quorum sizes also requires W > N/2 by default: with W ≤ N/2, ${MINORITY_WRITE_RISK}.`
+const EXPLANATION = `This page requires only W + R > N, which prevents stale reads ${FRESH_READ_ASSUMPTIONS}. The problem on quorum sizes also requires W > N/2 by default: with W ≤ N/2, ${MINORITY_WRITE_RISK}.`
 
 export function LiveQuorumPage(props: LabPageProps) {
   return (

@@ -96,7 +96,7 @@ export function SoftwareStacksLegend() {
       </li>
       <li data-aside>
         <Play size={10} fill="currentColor" />
-        can be run in a lab
+        has a lesson
       </li>
     </ul>
   )

@@ -105,7 +105,7 @@ function SoftwareStacksTables({ selection }: { selection: SelectedAndRemovedComp
     <DataTable
       key={stack}
       caption={BIG_DATA_STACK_NAMES[stack]}
-      titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lab']}
+      titles={['Component', 'Layer', 'Purpose', 'Depends on', 'Equivalent', 'Status', 'Lesson']}
       rows={BIG_DATA_COMPONENTS.filter((part) => part.stack === stack).map((part) => {
         const relation = getRelationToSelectedComponent(part, selection)
         const link = part.labLink && <a href={`#/${part.labLink.path}`}>{part.labLink.words}</a>

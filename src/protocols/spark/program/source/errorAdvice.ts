@@ -18,11 +18,11 @@ const REPLACEMENTS: PhraseTable = {
   spark: 'sc',
 }
 
-export const ADVICE_ON_PRINT_CALLS = 'The lab shows the result of every action, such as rdd.collect().'
+export const ADVICE_ON_PRINT_CALLS = 'Clusterscope shows the result of every action, such as rdd.collect().'
 
 export const DATA_FRAME_METHOD = /\b(toDF|toDS|createDataFrame|read|sql|select|withColumn|agg|show)\b/
 export const ADVICE_ON_DATA_FRAMES =
-  'The lab has only RDDs, and no DataFrames or Spark SQL. Start with sc.textFile or sc.parallelize.'
+  'Clusterscope has only RDDs, and no DataFrames or Spark SQL. Start with sc.textFile or sc.parallelize.'
 
 const SYNTAX_ADVICE: readonly (readonly [RegExp, string])[] = [
   [/\bval\s+[\w(]/, 'The program must be JavaScript, so write const instead of val.'],

@@ -73,7 +73,7 @@ class NotebookCommands:
     def _run_job(self, shell: ShellCommand, is_assigned: bool) -> OutputLines | None:
         if shell.unsupported:
             raise LabError(
-                f'The lab has no shell, so a job’s command cannot contain {shell.unsupported[0]}. '
+                f'Clusterscope has no shell, so a job’s command cannot contain {shell.unsupported[0]}. '
                 'Add > FILE to the command, and read that file in Python.'
             )
         program, *arguments = shell.words

@@ -212,7 +212,7 @@ class Actions:
 
     def saveAsTextFile(self, path: str, compressionCodecClass: str | None = None) -> None:
         if compressionCodecClass:
-            raise LabError('The lab does not compress output files. Remove compressionCodecClass.')
+            raise LabError('Clusterscope does not compress output files. Remove compressionCodecClass.')
 
         def to_lines(records: Iterator[Any]) -> list[str]:
             return [record.decode() if isinstance(record, bytes) else str(record) for record in records]

@@ -173,7 +173,7 @@ class SparkContext(JobSettings, DriverObject):
 
     def textFile(self, name: str | os.PathLike[str], minPartitions: int | None = None, use_unicode: bool = True) -> RDD:
         if not use_unicode:
-            raise LabError('The lab reads lines only as text. Remove use_unicode=False.')
+            raise LabError('Clusterscope reads lines only as text. Remove use_unicode=False.')
         files = Application.current.files
         splits = files.split(name, self._check_partitions(minPartitions or self.defaultMinPartitions))
         described = [split._asdict() for split in splits]
@@ -182,7 +182,7 @@ class SparkContext(JobSettings, DriverObject):
 
     def wholeTextFiles(self, path: str, minPartitions: int | None = None, use_unicode: bool = True) -> RDD:
         if not use_unicode:
-            raise LabError('The lab reads files only as text. Remove use_unicode=False.')
+            raise LabError('Clusterscope reads files only as text. Remove use_unicode=False.')
         groups = pack_files(find_whole_files(path), self._check_partitions(minPartitions or self.defaultMinPartitions))
         number_of = Application.current.files.paths_read.index
         splits = [

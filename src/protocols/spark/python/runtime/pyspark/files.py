@@ -103,7 +103,7 @@ class TextFiles:
         splits = []
         for path in map(os.path.abspath, found):
             if path.endswith('.bz2'):
-                raise LabError(f'The lab reads .gz files, but not .bz2 files. Unpack {os.path.basename(path)} first.')
+                raise LabError(f'Clusterscope reads .gz files, but not .bz2 files. Unpack {os.path.basename(path)} first.')
             if path not in self.paths_read:
                 self.paths_read.append(path)
             file, size, offset = self.paths_read.index(path), os.path.getsize(path), 0
@@ -147,7 +147,7 @@ class TextFiles:
         if self.scenario_files is not None:
             folder = '/'.join(part for part in folder.split('/') if part not in ('', '..'))
         elif '://' in folder:
-            raise LabError(f'The lab writes only local files, so it cannot write to "{path}".')
+            raise LabError(f'Clusterscope writes only local files, so it cannot write to "{path}".')
         if os.path.exists(folder):
             raise LabError(f'The output folder "{path}" already exists. Spark never overwrites a folder.')
         return folder

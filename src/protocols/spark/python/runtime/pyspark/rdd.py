@@ -146,7 +146,7 @@ class RDD(
         if storageLevel == StorageLevel.NONE:
             return self
         if storageLevel.replication > 1:
-            text = 'The lab keeps only one replica of a persisted partition, so a crash can still lose the partition.'
+            text = 'Clusterscope keeps only one replica of a persisted partition, so a crash can still lose the partition.'
             Application.current.recorder.warn('storageLevel', text)
         self._fixed_plan()
         self.is_cached, self._storage_level = True, storageLevel

@@ -85,7 +85,7 @@ class Recorder:
         rest = f'; and {len(commands) - MAX_LISTED_COMMANDS} more' if len(commands) > MAX_LISTED_COMMANDS else ''
         if commands:
             listed = '; '.join(commands[:MAX_LISTED_COMMANDS]) + rest
-            self.warn('skippedCommands', f'{SHELL_RULE} The lab skipped these notebook commands: {listed}', lines[0])
+            self.warn('skippedCommands', f'{SHELL_RULE} Clusterscope skipped these notebook commands: {listed}', lines[0])
 
     def add_rdd(self, part: tuple[int, int] | None = None, **fields: Any) -> int:
         """`part` is the index and the number of RDDs, if one call returns several."""

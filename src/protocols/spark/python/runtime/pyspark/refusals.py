@@ -6,7 +6,7 @@ from importlib.machinery import ModuleSpec
 from types import ModuleType
 from typing import Callable, NoReturn
 
-RDD_ONLY = 'The lab runs only RDD programs, without DataFrames, SQL, streaming or MLlib.'
+RDD_ONLY = 'Clusterscope runs only RDD programs, without DataFrames, SQL, streaming or MLlib.'
 SEE_MANUAL = 'The manual lists the supported methods.'
 OTHER_LIBRARIES = ('sql', 'ml', 'mllib', 'streaming', 'pandas', 'pipelines')
 DATAFRAME_METHODS = ('toDF', 'read', 'readStream', 'sql', 'createDataFrame', 'range', 'table', 'show')
@@ -35,7 +35,7 @@ class PartialApi:
             advice = RDD_ONLY
         else:
             advice = f'Did you mean {known[similar[0]]}?' if similar else SEE_MANUAL
-        raise UnsupportedAttributeError(f'The lab does not support {type(self).__name__}.{name}. {advice}')
+        raise UnsupportedAttributeError(f'Clusterscope does not support {type(self).__name__}.{name}. {advice}')
 
 
 class DriverObject(PartialApi):
@@ -61,7 +61,7 @@ class MissingName(ModuleType):
 
     def __call__(self, *_arguments: object, **_options: object) -> NoReturn:
         advice = RDD_ONLY if self.__name__.split('.')[1] in OTHER_LIBRARIES else SEE_MANUAL
-        raise LabError(f'The lab does not support {self.__name__}. {advice}')
+        raise LabError(f'Clusterscope does not support {self.__name__}. {advice}')
 
     # Otherwise, a placeholder could be printed or tested as if it were the real value.
     __mro_entries__ = __getitem__ = __iter__ = __str__ = __call__

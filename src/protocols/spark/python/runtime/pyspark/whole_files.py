@@ -14,7 +14,7 @@ from .refusals import LabError, PartialApi
 
 def find_whole_files(paths: str | os.PathLike[str]) -> list[str]:
     if re.match('(https?|ftp)://', os.fspath(paths)):
-        raise LabError(f'The lab does not download files. Download "{paths}" yourself, and use its file name.')
+        raise LabError(f'Clusterscope does not download files. Download "{paths}" yourself, and use its file name.')
     files = Application.current.files
     return [files.paths_read[split.file] for split in files.split(paths, 1) if split.offset == 0]
 

@@ -1,0 +1,18 @@
+// Controls that carry the user's system between lessons, Build your own and the problems.
+import { button, byRole, type Scope } from './common.ts'
+
+export const ownSystem = {
+  alreadyInRing: 'is already in the ring',
+  joinStarts: (node: string) => new RegExp(`${node}.* wants to join the ring`),
+  joinComplete: 'The join is complete',
+  successorListTitle: (node: string) => new RegExp(`Successor lists repair the ring after node ${node} crashes`),
+  builtInFingersTitle: /The finger table of node 80/,
+  useMyNumbers: button('Use my numbers'),
+  dialog: byRole('dialog', 'Use my numbers'),
+  field: (scope: Scope, label: 'ID bits (m)' | 'Nodes' | 'Keys' | 'Node that joins') =>
+    scope.getByRole('textbox', { name: label, exact: true }),
+  runLesson: button('Run the lesson'),
+  nextLesson: (scope: Scope) => scope.locator('[data-next-topic]'),
+  askQuestion: button('Ask a question about this'),
+  play: button('Play with it'),
+}
