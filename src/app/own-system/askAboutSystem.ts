@@ -7,8 +7,7 @@ import { rememberSystem } from '../../store/lastSystems.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
-import { writeCurrentViewToUrl } from '../routing/links.ts'
-import { navigateToPath } from '../routing/openPath.ts'
+import { navigateToPath, writePendingLink } from '../routing/openPath.ts'
 import { rememberRunOfSystem } from './askedSystem.ts'
 
 /** Leads from Build your own to the topic's problems, with the system that is on screen. */
@@ -24,7 +23,7 @@ export async function askAboutSystem(topicId: string): Promise<void> {
       'The form of the problems cannot describe this system. Undo your last changes, or make the system smaller.',
     ])
   rememberSystem(topicId, texts)
-  writeCurrentViewToUrl()
+  writePendingLink()
   rememberRunOfSystem(readForm(system, texts).value)
   const questions = [page.defaultQuestion ?? [], Object.keys(page.questions)].flat()
   const typedFor = (question: string) => passSystemToForm(system, form.questionOf(question).definition, texts)

@@ -5,6 +5,9 @@ export function setBeforeNavigationCallback(flush: (() => void) | undefined): vo
   flushLink = flush
 }
 
+/** Writes the current step to the URL now, instead of after the usual delay. */
+export const writePendingLink = (): void => flushLink?.()
+
 let pathRequestedByApp: string | undefined
 
 /** Returns the path of the last call of `navigateToPath`, but only once. */
@@ -17,7 +20,7 @@ export function takePathRequestedByApp(): string | undefined {
 /** Navigates to an app URL, given without its `#`, as if the user had followed a link. */
 export function navigateToPath(path: string, { addsHistoryEntry = true } = {}): void {
   // The history entry that the user leaves must contain the current step.
-  flushLink?.()
+  writePendingLink()
   pathRequestedByApp = path
   if (addsHistoryEntry) location.hash = path
   else if (import.meta.env.IS_SINGLE_FILE) {

@@ -71,7 +71,7 @@ async function checkRun(lab: LabWithContents, link: ParsedLink): Promise<readonl
   }
   if (link.scenario.kind === 'own') return checkStep(link, withPublicFiles(link.scenario.scenario), undefined)
   const name = link.scenario.kind === 'first' ? lab.firstScenario : link.scenario.name
-  const exists = lab.scenarios.some((scenario) => scenario.name === name)
+  const exists = name === lab.blankScenario || lab.scenarios.some((scenario) => scenario.name === name)
   return exists ? checkStep(link, publicScenario(name), name) : ['no such scenario or page']
 }
 
