@@ -19,7 +19,7 @@ import { formatShowKeyTable } from './showKeyTable.ts'
 
 const KEY_STEP_FIELDS = ['beats']
 const CHALLENGE_FIELDS = ['goal', 'allowed', 'hints', 'solution']
-const TIMING_FIELDS = ['at_ms', 'at_step', 'at_event', 'mark', 'mark_id', 'omitted']
+const TIMING_FIELDS = ['at_ms', 'at_step', 'at_event', 'mark', 'mark_id', 'with_previous', 'omitted']
 /** Saving a scenario adds `names` to an action. Nobody writes it by hand. */
 const OMITTED_ACTION_FIELDS = ['do', 'names', ...TIMING_FIELDS]
 

@@ -15,6 +15,7 @@ import { LINEAGE_TOGGLES } from '../../src/labs/spark/model/lineageToggles.ts'
 import { STACK_VIEW_TOGGLES } from '../../src/labs/stack/scene.ts'
 import { listThreadsPanelToggles } from '../../src/labs/threads/toggles.ts'
 import { WEB_TIERS_TOGGLES } from '../../src/labs/tiers/toggles.ts'
+import { BELIEFS_TOGGLE } from '../../src/ui/beliefs/beliefContext.ts'
 import { PAGE_TOGGLES } from '../../src/ui/page/pageToggles.ts'
 import type { FigureToggle } from '../../src/ui/stage/figureViews.tsx'
 import { code, formatProse, formatTable } from './markdown.ts'
@@ -24,15 +25,19 @@ const togglesWithLabels = (labels: Readonly<Record<string, string>>, on: boolean
 
 /** A toggle whose label or default depends on the run is listed once for each case. */
 const TOGGLES_BY_LAB_OR_PAGE: Readonly<Record<string, readonly FigureToggle[]>> = {
-  quorum: [...QUORUM_TOGGLES, TRADEOFFS_TOGGLE, CART_TOGGLE],
-  chord: [...listChordToggles({ routing: 'finger', successors: 2 }), OTHER_ACTIONS_TOGGLE],
-  mesos: [1, 2].flatMap((agents) => listMesosToggles(agents, [{ tasksPerOffer: 1 }, { tasksPerOffer: 1 }])),
+  quorum: [...QUORUM_TOGGLES, TRADEOFFS_TOGGLE, CART_TOGGLE, BELIEFS_TOGGLE],
+  chord: [...listChordToggles({ routing: 'finger', successors: 2 }), OTHER_ACTIONS_TOGGLE, BELIEFS_TOGGLE],
+  mesos: [
+    ...[1, 2].flatMap((agents) => listMesosToggles(agents, [{ tasksPerOffer: 1 }, { tasksPerOffer: 1 }])),
+    BELIEFS_TOGGLE,
+  ],
   mapreduce: [
     ...JOB_FIGURE_TOGGLES,
     MACHINES_TOGGLE,
     ...[true, false].flatMap((on) => togglesWithLabels(RUN_DEPENDENT_LABELS, on)),
     ...HDFS_FIGURE_TOGGLES,
     ...togglesWithLabels(DIAGRAM_LABELS, false),
+    BELIEFS_TOGGLE,
   ],
   spark: LINEAGE_TOGGLES,
   overlays: Object.values(FIGURE_TOGGLES_BY_DHT).flat(),

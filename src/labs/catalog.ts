@@ -18,6 +18,7 @@ export interface CourseTopic {
   readonly lessons: readonly string[]
   /** The entries that the topic's card on the home page links to, each with a short title. */
   readonly highlights?: Readonly<Record<string, string>>
+  /** The page of the live system. It is the second tab of "Build your own", so no list has an entry for it. */
   readonly live?: string
   /** The other entries, by heading. */
   readonly more?: Readonly<Record<string, readonly string[]>>

@@ -4,6 +4,8 @@ import type { Scenario, ScenarioAction } from '../engine/scenario/scenario.ts'
 import type { LabQuizQuestionLoader } from '../features/predict/question.ts'
 import type { LabContentForWhyPanel } from '../features/why/labExplanations.ts'
 import type { ProblemFieldTexts } from '../problems/definition.ts'
+import type { BeliefSource } from '../scene/beliefs.ts'
+import type { BuilderRules } from '../scene/builder/builderRules.ts'
 import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StackLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
@@ -174,6 +176,10 @@ export interface LabViews<State = unknown, Config = unknown, Action extends Scen
     TimelineLaneProvider<State, Config> {
   /** The figure. It also provides the actions beside the narration. */
   readonly Stage: ComponentType
+  /** The beliefs of the lab's nodes, for the card beside the figure and the first tab of the State panel. */
+  readonly beliefs?: BeliefSource<State, Config>
+  /** The pace and the sentences of "Build your own". */
+  readonly builder?: BuilderRules<State, Config, Action>
   /** Lists the toggles of the figure that a key step's `show` can switch on or off. */
   listToggles?(scenario: Scenario<Config>): readonly FigureToggle[]
   /** The content of the header's Settings menu. Presenter mode shows the controls outside `SecondarySettings`. */

@@ -69,6 +69,7 @@ const MAPREDUCE: Reasons = {
   delete: '@ wants to delete a file.',
   rebalance: 'The balancer checks whether some datanodes store far more blocks than others.',
   tick: 'The master checks its workers periodically, to detect crashes and stragglers.',
+  idleTick: 'The master also checks its workers between jobs, so that it knows which workers can run the next job.',
   datanodeTick: 'The namenode checks periodically for dead datanodes and missing replicas.',
   beat: 'Datanodes send heartbeats, so that the namenode can detect a failure.',
   heartbeat: 'A datanode sends heartbeats even if its worker gets no ping, because it is a separate process.',

@@ -63,7 +63,7 @@ export interface SceneInput<
   readonly togglesAroundQuestion?: readonly Readonly<Record<string, boolean>>[] | undefined
   /** The subjects of the user's task. They outlast the user's changes to the run. */
   readonly taskSubjects: KeyStepSubjects | undefined
-  /** Whether the figure is animating toward a key step. */
+  /** Whether the figure is animating toward a key step, or shows an unsettled system on the clock. */
   readonly isAnimating: boolean
   /** Whether the cursor is at the last step of a complete run. */
   readonly isAtEnd: boolean

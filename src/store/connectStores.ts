@@ -1,6 +1,5 @@
 import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
-import { playChangeOfOwnSystem } from './player/ownSystemPlayback.ts'
 import { abortPlayback, isSteppingByKeySteps } from './player/player.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, type SessionState } from './session/session.ts'
 import { resetSidebarForNewScenario, revealPane, useSidebar } from './sidebar.ts'
@@ -12,7 +11,6 @@ import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, type ViewState } from './view.ts
  */
 export function connectStores(): void {
   mainSession.subscribe(onSessionChange)
-  mainSession.subscribe(playChangeOfOwnSystem)
   mainView.subscribe(onViewChange)
 }
 

@@ -4,6 +4,7 @@
  */
 export type PaneId =
   | 'Answer'
+  | 'Beliefs'
   | 'Block'
   | 'Checks'
   | 'Code'

@@ -23,7 +23,7 @@ export async function measureKeyDrag(page: Page, url: string) {
   await page.locator('main[data-ready="true"][data-recording="false"]').waitFor()
   await page.evaluate(dropAndRecord, JSON.stringify(SCENARIO))
   await page.keyboard.press('End')
-  await page.locator('[data-caption="starts the lookup"]').waitFor()
+  await page.locator('[data-clock="settled"]').waitFor()
   const findCenter = (selector: string) =>
     page.locator(selector).evaluate((shape) => {
       const { x, y, width, height } = shape.getBoundingClientRect()

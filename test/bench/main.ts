@@ -7,8 +7,8 @@
  * machine at this moment.
  *
  * Parts: simulation, recorder, growth, memory, seek, fingers, pbs, allocator, explorer, spin, bugs, problems, grade,
- * spark, operations, wordcount, streaming, trace, page, phone, live, drag, search, slides, waits. By default, all parts
- * run. The last seven need `npm run build`, and `waits` also needs `npm run build:lib`. `slides --pdf FILE` measures your
+ * spark, operations, wordcount, streaming, trace, page, phone, live, builders, drag, search, slides, waits. By default, all parts
+ * run. The last eight need `npm run build`, and `waits` also needs `npm run build:lib`. `slides --pdf FILE` measures your
  * own PDF. `--baseline FOLDER` compares `phone` and `waits` with another built checkout, and `--only PATTERN` selects
  * lessons and waits by name.
  */
@@ -20,6 +20,7 @@ import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
 import { compareAllocation } from './allocator.ts'
 import { createBaselineHoldLoop } from './baseline.ts'
 import { createBaselineLookups } from './baselineLookups.ts'
+import { benchmarkBuilders } from './builders.ts'
 import {
   buildFingerRing,
   type LookupRequests,
@@ -359,6 +360,7 @@ const parts: Readonly<Record<string, () => void | Promise<void>>> = {
   page,
   phone: () => benchmarkPhone(note, values.baseline, values.only),
   live: () => benchmarkLiveSystems(note),
+  builders: () => benchmarkBuilders(note),
   drag: () => benchmarkKeyDrag(note),
   search: () => benchmarkSearch(note),
   slides: () => benchmarkOwnSlides(note, values.pdf),

@@ -169,7 +169,7 @@ async function measureScenario(
 }
 
 /** Returns a function that reads how much CPU time the page's main thread has used, in milliseconds. */
-async function createMainThreadClock(page: Page): Promise<() => Promise<number>> {
+export async function createMainThreadClock(page: Page): Promise<() => Promise<number>> {
   const devTools = await page.context().newCDPSession(page)
   await devTools.send('Performance.enable', { timeDomain: 'threadTicks' })
   return async () => {

@@ -1,6 +1,6 @@
 import { common } from './locators/common.ts'
 import { actions, forms, messageMenu } from './locators/manualActions.ts'
-import { expect, expectInvariant, open, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, expectInvariant, open, showState, test, waitUntilReady } from './support/fixtures.ts'
 import { chooseByKeyboard } from './support/keyboard.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -31,6 +31,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
 
   await setTableView(page, false)
   await page.locator('svg [data-node="50"]').click()
+  await showState(page)
   await actions.stabilize(common.nodePanel(page, 50)).click()
   await page.keyboard.press('End')
   await setTableView(page)
@@ -42,6 +43,7 @@ test('dropping notify(50) leaves node 58 with predecessor 44, another stabilize 
   await page.waitForFunction(() => location.hash.split('/')[3] === document.querySelector('main')?.dataset.step)
   await page.reload()
   await waitUntilReady(page)
+  await showState(page)
   await page.locator('svg [data-node="50"]').click()
   expect(await frameOf(page)).toBe(here)
   await common.branchMenu(page, 2, 2).click()
@@ -61,6 +63,7 @@ test('a message in flight can be delivered, duplicated or delayed with the keybo
   ] as const) {
     await test.step(action.do, async () => {
       await open(page, '#/chord/chord-join-50/10')
+      await showState(page)
       await page.locator('[data-flying]').press('Enter')
       await chooseByKeyboard(page, item(page))
       await expectNarration(page, await afterMessageAction(action), 11)
@@ -71,10 +74,12 @@ test('a message in flight can be delivered, duplicated or delayed with the keybo
 test('manual node actions: crash, recover, leave, join, lookup, put, and an invalid action', async ({ page }) => {
   await test.step('a node is crashed from its menu, is shown as down, and recovers', async () => {
     await open(page, '#/chord/chord-join-50/16')
+    await showState(page)
     await page.locator('svg [data-node="15"]').click({ button: 'right' })
     await common.crashItem(page).click()
     await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'down')
     await expectInvariant(page, 'AtLeastOneRing', false)
+    await showState(page)
     await actions.recover(common.nodePanel(page, 15)).click()
     await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'member')
     await expectInvariant(page, 'Ideal', true)
@@ -95,6 +100,7 @@ test('manual node actions: crash, recover, leave, join, lookup, put, and an inva
 
   await test.step('a node leaves gracefully and can join again', async () => {
     await open(page, '#/chord/chord-join-50/16')
+    await showState(page)
     // Node 15 is still selected.
     await actions.leave(common.nodePanel(page, 15)).click()
     await expect(page.locator('svg [data-node="15"]')).toHaveAttribute('data-standing', 'left')
@@ -112,6 +118,7 @@ test('manual node actions: crash, recover, leave, join, lookup, put, and an inva
 
   await test.step('manual put, lookup and join actions create branches', async () => {
     await open(page, '#/chord/chord-key-mapping')
+    await showState(page)
     await clickMoreAction(page, actions.put(page))
     const put = forms.put(page)
     await forms.key(put).fill('40')

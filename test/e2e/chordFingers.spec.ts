@@ -1,7 +1,7 @@
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { menus, TABLE_VIEW } from './locators/topics.ts'
-import { expect, expectInvariant, open, test } from './support/fixtures.ts'
+import { expect, expectInvariant, open, showState, test } from './support/fixtures.ts'
 import { openSettingsFromMainMenu } from './support/header.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { setLayer } from './support/stageMenus.ts'
@@ -57,6 +57,7 @@ test('the full finger table of node 80 is two clicks from the home page, and a c
 test('successor lists, the menu of a node, the protocol settings and the finger layer', async ({ page }) => {
   await test.step('C5 (CS162 slide 30): the inspector shows a successor list and its changes', async () => {
     await open(page, '#/chord/chord-replicas-15')
+    await showState(page)
     await dht.node(page, 8).click()
     const list = page.locator('[data-inspected="8"] [data-field="successors"]')
     await expect(list).toHaveAttribute('title', /\b15, 20, 32$/)

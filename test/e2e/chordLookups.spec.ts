@@ -41,6 +41,7 @@ test('C4 (CS162 slide 29): a lookup with fingers is compared hop by hop with a l
 }) => {
   const { recording, scenario, lastStep } = await modelOf('chord-lookup-42')
   await open(page, '#/chord/chord-lookup-42')
+  await showState(page)
   await page.keyboard.press('ArrowRight')
   await expect(page.locator('[data-inspected="80"]')).toBeVisible()
   expect(await fingerResults(page).allInnerTexts()).toEqual([
@@ -144,6 +145,7 @@ test('C5 to C7 (CS162 slides 30 to 32): successor lists, replicas, and the failu
 
   await test.step('C5 (CS162 slide 30): the inspector shows how the successor list in a reply is merged', async () => {
     await open(page, '#/chord/chord-replicas-15/17')
+    await showState(page)
     const pane = page.locator('[data-inspected="8"]')
     await expect(pane.locator('[data-field="concatenation"]')).toHaveText(/^20 \+ 32, 35\D+20\D*$/)
     await expectNarration(page, await modelOf('chord-replicas-15'), 17)
@@ -247,43 +249,69 @@ test('parameters are in Settings, and the header does not overflow at 1200 px', 
   })
 })
 
-test('a student adds a node, drags the key, crashes a node and looks up from another, without typing', async ({
-  page,
-}) => {
-  const expectSentence = (text: RegExp) => expect(page.locator('main')).toContainText(text)
-  await open(page, '')
-  await build.linkOnCard(page, 'chord').click()
-  await expectSentence(/finds key 33 at node 41 in 2 hops/)
-  await page.mouse.move(...(await findPointOnRing(page, 52)))
-  await expect(chord.ghostNode(page, 52)).toBeVisible()
-  await page.mouse.click(...(await findPointOnRing(page, 52)))
-  await expectSentence(/Node 52 has joined/)
+test.describe('on the clock', () => {
+  test.use({ preferences: {}, contextOptions: { reducedMotion: 'no-preference' } })
 
-  await page.mouse.move(...(await findPointOnRing(page, 33)))
-  await page.mouse.down()
-  await page.mouse.move(...(await findPointOnRing(page, 47)), { steps: 3 })
-  await expect(chord.draggedRoute(page).first()).toHaveAttribute('data-hop', '0 3 41')
-  await expect(chord.fingerRow(page, 5)).toHaveAttribute('aria-current', 'true')
-  await page.mouse.up()
-  await expectSentence(/from node 3 finds key 47 at node 52 in 2 hops/)
+  test('a student adds a node, drags the key, crashes a node and looks up from another, without typing', async ({
+    page,
+  }) => {
+    const expectSentence = (text: RegExp) => expect(page.locator('main')).toContainText(text)
+    await open(page, '')
+    await build.linkOnCard(page, 'chord').click()
+    await expectSentence(/finds key 33 at node 41 in 2 hops/)
+    await page.mouse.move(...(await findPointOnRing(page, 52)))
+    await expect(chord.ghostNode(page, 52)).toBeVisible()
+    await page.mouse.click(...(await findPointOnRing(page, 52)))
+    await expectSentence(/Node 52 has joined/)
 
-  await dht.node(page, 52).click()
-  await chord.crashSelected(page).click()
-  await expectSentence(/The ring is repaired without node 52/)
-  await dht.node(page, 21).click()
-  await chord.lookUpFromHere(page).click()
-  await expectSentence(/from node 21 finds key 47 at node 3 in 2 hops/)
+    await page.mouse.move(...(await findPointOnRing(page, 33)))
+    await page.mouse.down()
+    await page.mouse.move(...(await findPointOnRing(page, 47)), { steps: 3 })
+    await expect(chord.draggedRoute(page).first()).toHaveAttribute('data-hop', '0 3 41')
+    await expect(page.locator('[data-beliefs]')).toBeVisible()
+    await expect(chord.fingerRow(page, 5)).toHaveCount(0)
+    await page.mouse.up()
+    await expectSentence(/from node 3 finds key 47 at node 52 in 2 hops/)
 
-  await chord.keyHandle(page).press('Enter')
-  await page.keyboard.press('Shift+ArrowLeft')
-  await page.keyboard.press('Enter')
-  await expectSentence(/from node 21 finds key 37 at node 41 in 1 hop/)
+    await dht.node(page, 52).click()
+    await chord.crashSelected(page).click()
+    await expectSentence(/The ring is repaired without node 52/)
+    await dht.node(page, 21).click()
+    await chord.lookUpFromHere(page).click()
+    await expectSentence(/from node 21 finds key 47 at node 3 in 2 hops/)
 
-  // A stray click must not change a lesson.
-  await open(page, '#/chord/chord-join-50')
-  await page.mouse.click(...(await findPointOnRing(page, 27)))
-  await expect(chord.ghostNode(page, 27)).toContainText(chord.secondClickHint)
-  await expect(dht.node(page, 27)).toHaveCount(0)
-  await page.mouse.click(...(await findPointOnRing(page, 27)))
-  await expect(dht.node(page, 27)).toBeVisible()
+    await chord.keyHandle(page).press('Enter')
+    await page.keyboard.press('Shift+ArrowLeft')
+    await page.keyboard.press('Enter')
+    await expectSentence(/from node 21 finds key 37 at node 41 in 1 hop/)
+
+    // A stray click must not change a lesson.
+    await open(page, '#/chord/chord-join-50')
+    await page.mouse.click(...(await findPointOnRing(page, 27)))
+    await expect(chord.ghostNode(page, 27)).toContainText(chord.secondClickHint)
+    await expect(dht.node(page, 27)).toHaveCount(0)
+    await page.mouse.click(...(await findPointOnRing(page, 27)))
+    await expect(dht.node(page, 27)).toBeVisible()
+  })
+
+  test('a second node joins during the first join, and the ring is partitioned and healed', async ({ page }) => {
+    const clock = page.locator('[data-clock]')
+    const expectSettled = () => expect(clock).toHaveAttribute('data-clock', 'settled')
+    await open(page, '#/chord/chord-build')
+    await expectSettled()
+    await page.mouse.click(...(await findPointOnRing(page, 12)))
+    await expect(clock).toHaveAttribute('data-clock', 'running')
+    await page.mouse.click(...(await findPointOnRing(page, 52)))
+    await expectSettled()
+    await expect(page.locator('main')).toContainText(chord.twoJoinsSentence)
+
+    await dht.node(page, 41).click({ button: 'right' })
+    await chord.partitionItem(page).click()
+    await expect(page.locator('[data-partitioned="41"]')).toBeVisible()
+    await expect(page.locator('[data-beliefs] [data-wrong] [data-timeout]').first()).toBeVisible()
+    await dht.node(page, 3).click({ button: 'right' })
+    await chord.healItem(page).click()
+    await expect(page.locator('[data-partitioned]')).toHaveCount(0)
+    await expectSettled()
+  })
 })

@@ -11,6 +11,7 @@ test('C5 (CS162 slide 30): node 8 concatenates its successor and the list that t
   await page.keyboard.press('ArrowRight')
   await expect(lists.filter({ hasNotText: /\d/ })).toHaveCount(1)
   await page.keyboard.press('ArrowRight')
+  await page.keyboard.press('ArrowRight')
   await expect(lists).toHaveCount(3)
   await page.keyboard.press('ArrowRight')
   await expect(lists).toHaveText([/^15\s*20\s*32$/, /^32\s*35$/, /^15\s*\+\s*32\s*35$/])

@@ -187,6 +187,7 @@ test.describe('by touch', () => {
 
   test('the read quorum is dragged to another replica, then moved by button and by keyboard', async ({ page }) => {
     await open(page, '#/quorum/quorum-stale-read')
+    await showState(page)
     await pressTo(page, 'End', await lastStep(page))
     const release = await drag(
       page,

@@ -151,6 +151,7 @@ for (const [lab, { scenario, node }] of runs) {
         await open(page, start)
         await press(page, 'ArrowRight')
         await press(page, 'ArrowRight')
+        await showState(page)
         const figure = common.stage(page)
         await figure.focus()
         await page.keyboard.press('ArrowDown')
@@ -204,6 +205,8 @@ for (const [lab, { scenario, node }] of runs) {
     await page.reload()
     await waitUntilReady(page)
     await expectStep(page, here)
+    // The panel is remembered, but not its tab.
+    if (hasFaults) await showState(page)
     expect(await frameOf(page)).toBe(frame)
 
     const download = page.waitForEvent('download')

@@ -33,7 +33,7 @@ test('the panels start closed, share one place, and are remembered in other less
   await expect(common.sidebar(page)).toHaveCount(0)
   await showPanel(page, 'Code')
   await expect(common.pseudocode(page)).toBeVisible()
-  await showPanel(page, 'State')
+  await showPanel(page, 'State', 'State')
   await showPanel(page, 'Messages')
   await expect(common.nodePanel(page, 58)).toBeVisible()
   await expect(common.pseudocode(page)).toHaveCount(0)

@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { buildHdfsViewModel } from '../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { explainPlacementRule } from '../../src/labs/hdfs/model/placementReasons.ts'
+import { build } from './locators/build.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
 import { expect, open, openAsUser, showSummary, test } from './support/fixtures.ts'
 import { openFromPicker, seek, stepOnLine } from './support/mapreduce.ts'
@@ -36,6 +37,8 @@ test('the picker opens HDFS scenarios; lost replicas are queued, and each target
   await open(page, `#/mapreduce/mapreduce-hdfs-silent/${model.stepOf('markDead(w1, w3)')}`)
   await expect(page.locator('[data-lacking]').first()).toContainText(/blk_1.*w4.*w5/)
   await expect(job.node(page, 'w1')).toContainText('12 s')
+  await expect(build.card(page)).toContainText(/blk_1.*w4.*w5/)
+  await hdfs.blockTab(page).click()
   const block = hdfs.blockPane(page)
   await expect(block.locator('[data-target="w5"]')).toContainText(explainPlacementRule({ kind: 'otherRack' }))
   await expect(block.locator('[data-reason="w4 hasReplica"]')).toBeVisible()
@@ -53,11 +56,21 @@ async function actOnDatanode(page: Page, name: string, action: string) {
   await hdfs.selectionAction(page, action).click()
 }
 
+async function settle(page: Page) {
+  await build.time(page).press('End')
+  await expect(build.clock(page, 'settled')).toBeVisible()
+}
+
 async function expectGestures(page: Page) {
   await openAsUser(page, '#/mapreduce/mapreduce-hdfs-build')
+  await settle(page)
   await hdfs.addFile(page).click()
+  await expect(page.getByText(hdfs.sentenceDuringWrite).first()).toBeVisible()
+  await settle(page)
   await expect(page.locator('[data-block^="blk_6 "][data-look="stored"]')).toHaveCount(3)
   await hdfs.addDatanode(page, 'r2').click()
+  await expect(job.node(page, 'w7')).toBeVisible()
+  await settle(page)
   await expect(page.getByText(hdfs.sentenceAfterAddingW7).first()).toBeVisible()
   await page.locator('[data-block="blk_1 w1"]').click()
   await expect(hdfs.replicaReasons(page)).toHaveText([/^w1/, /^w3.*different/, /^w4.*same/])
@@ -66,6 +79,10 @@ async function expectGestures(page: Page) {
   await hdfs.rackName(page, 'r2').click({ force: true })
   await hdfs.selectionAction(page, 'Crash').click()
   await expect(down).toHaveCount(3)
+  await expect(build.wrongBeliefs(page).first()).toContainText('w3')
+  await expect(build.wrongBeliefs(page).first()).toBeInViewport({ ratio: 0.9 })
+  await settle(page)
+  await expect(build.wrongBeliefs(page)).toHaveCount(0)
   await expect(page.getByText(hdfs.sentenceAfterCrashOfRack2).first()).toBeVisible()
   await page.keyboard.press('ControlOrMeta+z')
   await expect(down).toHaveCount(0)

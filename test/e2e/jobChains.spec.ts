@@ -1,7 +1,7 @@
 import { simulate } from '../../src/engine/run/simulation.ts'
 import { narratedMapReduceProtocol } from '../../src/narration/mapreduce/protocol.ts'
 import { job } from './locators/mapreduce.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { seek } from './support/mapreduce.ts'
 import { modelOf } from './support/model.ts'
 
@@ -19,6 +19,7 @@ test('the figure follows a chain from job to job, and the sidebar lists the HDFS
   await seek(page, stepOf('chainedJobDone(1)'))
   await expect(position).toHaveAttribute('data-chain-position', '1')
   await expect(job.output(page, 0)).toHaveAttribute('data-standing', 'stored')
+  await showPanel(page, 'State', 'Master')
   await job.jobsSection(page).click()
   await expect(page.locator('[data-chained-job="total"] td')).toHaveText([
     `${first.hdfs_read_bytes} B`,

@@ -65,7 +65,7 @@ test('change highlighting, the run hash, a lookup with successors, and the keys 
   await test.step('C1 (CS162 slide 13): the inspector lists each hop of lookup(37) while it is in flight', async () => {
     const model = await modelOf('chord-lookup-37')
     await open(page, '#/chord/chord-lookup-37')
-    await showPanel(page, 'State')
+    await showPanel(page, 'State', 'State')
     for (const [i, receiver] of [8, 15, 20, 32, 35, 44].entries()) {
       await pressTo(page, 'ArrowRight', i + 1)
       await expect(page.locator('[data-flying]')).toHaveAccessibleName(new RegExp(`\\)\\D+${receiver}\\b`))

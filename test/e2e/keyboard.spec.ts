@@ -4,7 +4,7 @@ import { common } from './locators/common.ts'
 import { SPOILERS } from './locators/exercises.ts'
 import { actions, forms } from './locators/manualActions.ts'
 import { parameters } from './locators/scenarios.ts'
-import { enterPresenterMode, expect, open, showInvariants, showPanel, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showInvariants, showPanel, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { questionBefore } from './support/questions.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
@@ -101,6 +101,7 @@ test('navigation through the ring, messages, pseudocode lines, invariants and th
 }) => {
   await test.step('the ring is one tab stop, in which Up and Down select a node and Enter shows its actions', async () => {
     await open(page, '#/chord/chord-join-50/16')
+    await showState(page)
     await common.stage(page).focus()
     await page.keyboard.press('ArrowDown')
     await expect(page.locator('[data-inspected]')).toHaveAttribute('data-inspected', '58')

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
+import { enterPresenterMode, expect, open, showState, test } from './support/fixtures.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, frameOf, pressTo } from './support/stepping.ts'
 
@@ -133,6 +133,7 @@ test('the large ring is zoomed by keys, wheel and buttons, in both themes and in
 test('a node of the large ring is selected by keyboard and by a click', async ({ page }) => {
   await test.step('Up and Down move from node to node, and the selected node stays visible', async () => {
     await open(page, LARGE)
+    await showState(page)
     await pressTo(page, 'ArrowRight', 1)
     for (let i = 0; i < 8; i++) await page.keyboard.press('+')
     await chord.ring(page).focus()

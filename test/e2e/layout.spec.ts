@@ -197,7 +197,7 @@ test('only a node that the user selected has a halo, and a click does not outlin
 
 test('the notes about failed nodes do not overlap the actions on any screen', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
-  await showPanel(page, 'State')
+  await showPanel(page, 'State', 'State')
   for (const node of ['4', '8', '15', '20', '32']) {
     await page.locator(`svg [data-node="${node}"]`).click()
     await actions.crash(common.nodePanel(page, node)).click()

@@ -2,7 +2,7 @@ import { compressForUrl } from '../../src/store/url/urlCompression.ts'
 import { chord, dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { actions, forms } from './locators/manualActions.ts'
-import { expect, expectInvariant, open, test } from './support/fixtures.ts'
+import { expect, expectInvariant, open, showState, test } from './support/fixtures.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
@@ -58,6 +58,7 @@ test('an action at the end of a branch extends it, and Undo, Back and Forward re
 
 test('after the crash that the tour suggests, one click repairs the ring', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
+  await showState(page)
   await actions.crash(page).click()
   await chord.repairWithLists(page).click()
   await page.keyboard.press('End')
@@ -94,6 +95,7 @@ test('an added node finishes its join, also after a reload, and one Undo removes
 
 test('the repair also corrects the lists that two crashes and an earlier join have outdated', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/16')
+  await showState(page)
   for (const id of [20, 32]) {
     await dht.node(page, id).click()
     await actions.crash(common.nodePanel(page, id)).click()

@@ -6,10 +6,20 @@ import { findEventsOfWord } from '../../src/labs/mapreduce/follow-word/wordEvent
 import { describeKeysAssignedToReducer } from '../../src/labs/mapreduce/model/reduceTasks.ts'
 import { describeWorkerActivity } from '../../src/labs/mapreduce/text/statusText.ts'
 import { mapReduceSettingsOf } from '../../src/protocols/mapreduce/settings.ts'
+import { build } from './locators/build.ts'
 import { common } from './locators/common.ts'
 import { job, jobActions, result } from './locators/mapreduce.ts'
 import { menus, TABLE_VIEW } from './locators/topics.ts'
-import { expect, open, openAsUser, showInvariants, showSummary, test, waitUntilReady } from './support/fixtures.ts'
+import {
+  expect,
+  open,
+  openAsUser,
+  showInvariants,
+  showPanel,
+  showSummary,
+  test,
+  waitUntilReady,
+} from './support/fixtures.ts'
 import { changeSettings, openSettingsFromMainMenu } from './support/header.ts'
 import { expectOutput, openFunctions, seek, stepOnLine } from './support/mapreduce.ts'
 import { expectNarration, modelOf, plainNarration, type RunModel } from './support/model.ts'
@@ -28,10 +38,12 @@ async function expectHolds(page: Page, name: string) {
   await expect(page.locator(`[data-property="${name}"]`)).toHaveAttribute('data-holds', 'true')
 }
 
-const expectWorkerStatus = (page: Page, model: RunModel, step: number, worker: string) =>
-  expect(page.locator(`[data-worker="${worker}"]`)).toContainText(
+async function expectWorkerStatus(page: Page, model: RunModel, step: number, worker: string) {
+  await showPanel(page, 'State', 'Master')
+  await expect(page.locator(`[data-worker="${worker}"]`)).toContainText(
     describeWorkerActivity(model.recording.frame(step), worker).text,
   )
+}
 
 test('R6: the word count goes from the stored input to its result', async ({ page }) => {
   const model = await modelOf('mapreduce-word-count')
@@ -193,6 +205,7 @@ test('a finished job shows its bytes, counters and table, and the combiner can b
   const model = await modelOf('mapreduce-word-count')
   const counter = (name: string) => page.locator(`[data-counter="${name}"] td`).first()
   await open(page, `${WORD_COUNT}/${model.lastStep}`)
+  await showPanel(page, 'State', 'Master')
   await expect(page.locator('[data-bytes="with"]')).toHaveText('106 B')
   await expect(page.locator('[data-bytes="without"]')).toHaveText('169 B')
   await job.counters(page).click()
@@ -292,6 +305,7 @@ test('texts and sizes: a typed text, a file, reducers, mappers and workers', asy
     await changeSettings(page, () => job.fewerMappers(page).click())
     await expect(page.locator('[data-split]')).toHaveCount(7)
     await changeSettings(page, () => job.moreWorkers(page).click())
+    await showPanel(page, 'State', 'Master')
     await job.workersSection(page).click()
     await expect(page.locator('[data-worker]')).toHaveCount(7)
   })
@@ -397,17 +411,50 @@ test('Next shows where the tasks of the user’s text run, and the sentence foll
   await expect(common.narration(page)).toHaveText(placement, { useInnerText: true })
 })
 
-test('a student places map tasks by dragging and by keyboard, also on a new worker', async ({ page }) => {
-  await openAsUser(page, '#/mapreduce/mapreduce-build')
-  const main = page.locator('main')
-  await job.movableTask(page, 1).dragTo(page.locator('svg [data-node="w4"]').first(), { steps: 4 })
-  await expect(main).toContainText(job.remoteReadConclusion(1, 'w4'))
-  await job.addWorker(page).click()
-  await expect(main).toContainText(job.idleWorkerConclusion('w5'))
-  await job.movableTask(page, 0).click()
-  await job.placeTask(page, 0).press('Enter')
-  await expect(main).toContainText(job.sameChoicePreview)
-  await page.keyboard.press('ArrowLeft')
-  await page.keyboard.press('Enter')
-  await expect(main).toContainText(job.remoteReadConclusion(0, 'w5'))
+/** Moves the clock to the end of the current work. */
+async function skipToSettled(page: Page) {
+  await expect(build.clock(page, 'settled')).toHaveCount(0)
+  await build.time(page).press('End')
+  await expect(build.clock(page, 'settled')).toBeVisible()
+}
+
+test.describe('Build your own', () => {
+  test.use({ preferences: {}, contextOptions: { reducedMotion: 'no-preference' } })
+
+  test('a student places map tasks by dragging and by keyboard, also on a new worker', async ({ page }) => {
+    await openAsUser(page, '#/mapreduce/mapreduce-build')
+    const main = page.locator('main')
+    await skipToSettled(page)
+    await job.movableTask(page, 1).dragTo(page.locator('svg [data-node="w4"]').first(), { steps: 4 })
+    await skipToSettled(page)
+    await expect(main).toContainText(job.remoteReadConclusion(1, 'w4'))
+    await job.addWorker(page).click()
+    await expect(main).toContainText(job.idleWorkerConclusion('w5'))
+    await job.movableTask(page, 0).click()
+    await job.placeTask(page, 0).press('Enter')
+    await expect(main).toContainText(job.sameChoicePreview)
+    await page.keyboard.press('ArrowLeft')
+    await page.keyboard.press('Enter')
+    await skipToSettled(page)
+    await expect(main).toContainText(job.remoteReadConclusion(0, 'w5'))
+  })
+
+  for (const viewport of [
+    { width: 1366, height: 768 },
+    { width: 390, height: 844 },
+  ])
+    test(`a student crashes a worker during its map task, ${viewport.width} px wide`, async ({ page }) => {
+      await page.setViewportSize(viewport)
+      await openAsUser(page, '#/mapreduce/mapreduce-build')
+      await expect(job.attempt(page, 'm0.0')).toHaveAttribute('data-status', 'running')
+      await job.attempt(page, 'm0.0').locator('[data-progress]').click()
+      await job.crashSelectedNode(page).click()
+      await expect(job.attempt(page, 'm0.0')).toHaveAttribute('data-status', 'lost')
+      await expect(page.locator('[data-heartbeat-of="w1"]')).toHaveAttribute('data-silent')
+      await expect(build.wrongBeliefs(page)).toHaveCount(2)
+      await expect(job.attempt(page, 'm0.1')).toHaveAttribute('data-status', 'running', { timeout: 15_000 })
+      await expect(build.wrongBeliefs(page)).toHaveCount(0)
+      await skipToSettled(page)
+      await expect(page.locator('main')).toContainText(job.rerunConclusion)
+    })
 })

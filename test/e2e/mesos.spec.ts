@@ -7,6 +7,7 @@ import { ALLOCATION_MODULES } from '../../src/protocols/mesos/allocator/modules.
 import { formatResourceShare, formatResourcesInWords } from '../../src/protocols/mesos/resources.ts'
 import { common } from './locators/common.ts'
 import { mesos as ui } from './locators/mesos.ts'
+import { ownSystem } from './locators/ownSystem.ts'
 import {
   enterPresenterMode,
   expect,
@@ -39,6 +40,7 @@ async function goToStep(page: Page, step: number) {
 const goToEnd = async (page: Page) => pressTo(page, 'End', await lastStep(page))
 
 async function selectMaster(page: Page) {
+  await showState(page)
   await ui.node(page, 'master').click()
   await expect(page.locator('[data-inspected="master"]')).toBeVisible()
 }
@@ -357,28 +359,53 @@ test('the table view matches the figure, and changing a parameter reruns the sce
   await expect(common.figure(page)).toContainText(ALLOCATION_MODULES.priority.title)
 })
 
-test('a user builds a cluster with one click for each part, changes sizes and drags a task', async ({ page }) => {
-  const usedCpus = (agent: string) => ui.cells(ui.bar(page, agent, 'cpus'), 'task')
-  await openAsUser(page, '#/mesos/mesos-build')
-  await ui.addAgent(page).click()
-  await expect(ui.node(page, 'S2')).toHaveAttribute('data-standing', 'member')
-  await ui.addFramework(page).click()
-  await ui.addTask(page, 'MPI').click()
-  await expect(usedCpus('S1')).toHaveCount(2)
+test.describe('on the clock of Build your own', () => {
+  test.use({ preferences: {}, contextOptions: { reducedMotion: 'no-preference' } })
+  const usedCpus = (page: Page, agent: string) => ui.cells(ui.bar(page, agent, 'cpus'), 'task')
+  const settle = (page: Page) => expect(ownSystem.settledClock(page)).toBeVisible({ timeout: 30_000 })
 
-  await ui.size(page, 'MPI').click()
-  await ui.increaseCpus(page).click()
-  await expect(usedCpus('S1')).toHaveCount(3)
-  await page.keyboard.press('Escape')
-  await ui.size(page, 'S2').click()
-  await ui.increaseCpus(page).click()
-  await expect(ui.node(page, 'S2')).toContainText(formatResourcesInWords({ cpus: 9, mem_gb: 8 }))
-  await page.keyboard.press('Escape')
+  test('a user builds a cluster with one click for each part, changes sizes and drags a task', async ({ page }) => {
+    await openAsUser(page, '#/mesos/mesos-build')
+    await settle(page)
+    await ui.addAgent(page).click()
+    await expect(ui.node(page, 'S2')).toHaveAttribute('data-standing', 'member')
+    await ui.addFramework(page).click()
+    await ui.addTask(page, 'MPI').click()
+    await expect(usedCpus(page, 'S1')).toHaveCount(2)
+    await settle(page)
 
-  await ui.addOwnFramework(page).click()
-  await expect(ui.answerButton(page, 'Spark')).toBeVisible()
-  await dragTask(page, 'task 1', 'S2')
-  await expect(usedCpus('S2')).toHaveCount(2)
+    await ui.size(page, 'MPI').click()
+    await ui.increaseCpus(page).click()
+    await expect(usedCpus(page, 'S1')).toHaveCount(3)
+    await settle(page)
+    await page.keyboard.press('Escape')
+    await ui.size(page, 'S2').click()
+    await ui.increaseCpus(page).click()
+    await expect(ui.node(page, 'S2')).toContainText(formatResourcesInWords({ cpus: 9, mem_gb: 8 }))
+    await page.keyboard.press('Escape')
+
+    await ui.addOwnFramework(page).click()
+    await expect(ui.answerButton(page, 'Spark')).toBeVisible()
+    await dragTask(page, 'task 1', 'S2')
+    await expect(usedCpus(page, 'S2')).toHaveCount(2)
+  })
+
+  test('the master believes in a crashed agent until its timeout, and the task then runs again', async ({ page }) => {
+    await openAsUser(page, '#/mesos/mesos-build')
+    await settle(page)
+    await ui.addTask(page, 'Hadoop').click()
+    await expect(usedCpus(page, 'S1')).toHaveCount(2)
+    await ui.addAgent(page).click()
+    await expect(ui.node(page, 'S2')).toHaveAttribute('data-standing', 'member')
+    await ui.node(page, 'S1').click({ button: 'right' })
+    await common.crashItem(page).click()
+    const wrongTimeout = page.locator('[data-beliefs] [data-wrong] [data-timeout]')
+    await expect(wrongTimeout).toBeVisible()
+    await expect(page.locator('[data-heartbeat-of=S1]')).toHaveAttribute('data-silent')
+    await settle(page)
+    await expect(wrongTimeout).toHaveCount(0)
+    await expect(usedCpus(page, 'S2')).toHaveCount(2)
+  })
 })
 
 test('a framework that is added to a DRF lesson joins the share diagram', async ({ page }) => {
@@ -390,6 +417,7 @@ test('a framework that is added to a DRF lesson joins the share diagram', async 
 test('hundreds of agents are drawn as squares, and clicking one shows its tasks', async ({ page }) => {
   const allocated = Array(200).fill({ status: 'member', held: [{ framework: 'Hadoop', share: 1 }], offeredTo: [] })
   await open(page, '#/mesos/mesos-200-agents/2604')
+  await showState(page)
   await expect(page.getByText(summarizeAgentUsage(allocated))).toBeVisible()
   // This step involves S151, which is outlined. S150 is to its left.
   const outline = await page.locator('svg rect[data-node="S151"]').boundingBox()

@@ -1,6 +1,6 @@
 import { dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
-import { expect, open, test } from './support/fixtures.ts'
+import { expect, open, showState, test } from './support/fixtures.ts'
 
 test.use({ preferences: { sidePanel: 'State', showsMessages: true } })
 
@@ -8,6 +8,7 @@ test.use({ preferences: { sidePanel: 'State', showsMessages: true } })
 for (const place of ['chord/chord-lookup-37', 'overlays/overlays-pastry-lookup']) {
   test(`${place}: a key is typed as a name, hashed, and kept in the link`, async ({ page }) => {
     await open(page, `#/${place}/0`)
+    await showState(page)
     const before = page.url()
     await dht.lookup.opener(page).click()
     await dht.keyField(dht.lookup.form(page)).fill('rose')
@@ -17,6 +18,7 @@ for (const place of ['chord/chord-lookup-37', 'overlays/overlays-pastry-lookup']
     await expect(common.narration(page)).toContainText('(30)')
     await expect(page).not.toHaveURL(before)
     await page.reload()
+    await showState(page)
     await expect(name).toHaveText(/^rose\D+30$/)
   })
 }

@@ -8,6 +8,7 @@ import { formatLeastQuorumOverlapHeadline } from '../../src/labs/quorum/sliders/
 import { validateQuorumRequest } from '../../src/protocols/quorum/validation/validateRequest.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
+import { ownSystem } from './locators/ownSystem.ts'
 import { historyPane, quorum, showSizes, showStaleness, sliderScreen } from './locators/quorum.ts'
 import {
   enterPresenterMode,
@@ -15,7 +16,6 @@ import {
   expectInvariant,
   open,
   openAsUser,
-  setHash,
   showInvariants,
   showPanel,
   showState,
@@ -61,7 +61,7 @@ test('from the home page, three actions lead to a stale read and its reason', as
   })
 })
 
-test('clicks choose both quorums on the sliders page, and change a system that the user builds', async ({ page }) => {
+test('clicks choose both quorums on the sliders page', async ({ page }) => {
   await openAsUser(page, '#/quorum/quorum-build')
   await quorum.chooseQuorums(page).click()
   await sliderScreen.member(page, 'N1', 'read').click()
@@ -77,14 +77,22 @@ test('clicks choose both quorums on the sliders page, and change a system that t
   await sliderScreen.slider(page, 'R').press('ArrowRight')
   await expect(common.narration(page)).toContainText(sliderScreen.unavoidableOverlap('N3'))
   await expect(quorum.region(page, 'write')).toHaveAttribute('data-members', 'N2 N3')
+})
 
-  await setHash(page, '#/quorum/quorum-build')
-  await quorum.node(page, 'writer').click()
-  await quorum.writeV2(page).click()
-  await expect(common.narration(page)).toContainText(quorum.successfulWriteSentence)
-  await quorum.node(page, 'N1').click()
-  await quorum.crash(common.nodeButtons(page)).click()
-  await expect(common.narration(page)).toContainText(quorum.sentenceAfterCrashOfN1)
+test.describe('on the clock', () => {
+  test.use({ preferences: {}, contextOptions: { reducedMotion: 'no-preference' } })
+
+  test('the card marks a write that waits for a crashed replica', async ({ page }) => {
+    await openAsUser(page, '#/quorum/quorum-build')
+    await expect(ownSystem.settledClock(page)).toBeVisible({ timeout: 20_000 })
+    await quorum.node(page, 'N1').click()
+    await quorum.crash(common.nodeButtons(page)).click()
+    await expect(common.narration(page)).toContainText(quorum.sentenceAfterCrashOfN1)
+    await quorum.node(page, 'writer').click()
+    await quorum.writeV2(page).click()
+    await expect(quorum.wrongBelief(page)).toContainText(quorum.truthAfterCrashOfN1)
+    await expect(common.narration(page)).toContainText(quorum.successfulWriteSentence, { timeout: 20_000 })
+  })
 })
 
 test('CS162 slides 4 and 5: a put succeeds although N3 refuses, and a get returns its value', async ({ page }) => {
@@ -269,6 +277,7 @@ test('dropping a write creates a branch, and the link restores it', async ({ pag
   const here = await frameOf(page)
   await page.reload()
   await waitUntilReady(page)
+  await showState(page)
   expect(await frameOf(page)).toBe(here)
   await common.branchMenu(page, 2, 2).click()
   await quorum.originalBranch(page).click()

@@ -2,9 +2,11 @@ import { PDFDocument } from 'pdf-lib'
 import { COURSE_TOPICS } from '../../src/labs/catalog.ts'
 import { CORE_TOPICS, formatTopicPath, isScenarioEntry } from '../../src/labs/topics.ts'
 import { PROBLEM_TYPES } from '../../src/problems/problemTypes.ts'
+import { build } from './locators/build.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
 import { job } from './locators/mapreduce.ts'
+import { ownSystem } from './locators/ownSystem.ts'
 import { raft } from './locators/raft.ts'
 import { menus, teachPage, topicPage } from './locators/topics.ts'
 import { expectNoViolations } from './support/accessibility.ts'
@@ -29,6 +31,12 @@ test('every scenario, page and problem type is at most three clicks from the hom
     const links = page.locator('main a:not(details details a)')
     for (const href of await links.evaluateAll((all) => all.map((link) => link.getAttribute('href')))) reached.add(href)
     await page.goBack()
+  }
+  for (const { id } of CORE_TOPICS) {
+    await build.linkOnCard(page, id).click()
+    await ownSystem.liveTab(page).click()
+    reached.add(`#/${await page.locator('main[data-page]').getAttribute('data-page')}`)
+    await open(page, '')
   }
   const expected = [
     ...labContents.flatMap(({ lab, offeredPlaces, pages }) => [

@@ -1,14 +1,16 @@
-import { readFileSync } from 'node:fs'
 import * as fc from 'fast-check'
-import { afterAll, beforeAll, expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { resultOfRecorder } from '../../src/engine/record/recordedResult.ts'
-import { simulate } from '../../src/engine/run/simulation.ts'
-import { serializeScenario } from '../../src/engine/scenario/parse.ts'
+import { Recorder } from '../../src/engine/record/recorder.ts'
 import { getChordNodeMenuItems } from '../../src/labs/chord/components/nodeMenuItems.ts'
 import { createAddNodeAction, findLookupToVary } from '../../src/labs/chord/model/ringGestures.ts'
+import { isOffered } from '../../src/labs/hdfs/controls/isOffered.ts'
+import { buildHdfsMenu } from '../../src/labs/hdfs/controls/menuItems.ts'
 import { createAddFileAction } from '../../src/labs/hdfs/controls/newFile.ts'
+import { buildHdfsViewModel } from '../../src/labs/hdfs/model/hdfsViewModel.ts'
+import { idOfRack } from '../../src/labs/hdfs/model/rackId.ts'
 import { buildMapReduceNodeMenu } from '../../src/labs/mapreduce/controls/nodeActions.ts'
-import { withMapTaskOnWorker } from '../../src/labs/mapreduce/placing/placeMapTask.ts'
+import { withMapTaskInOwnJob } from '../../src/labs/mapreduce/placing/ownJob.ts'
 import { sendOfferAnswer } from '../../src/labs/mesos/answer/placeTask.ts'
 import {
   createAddAgentAction,
@@ -20,57 +22,53 @@ import { getMesosNodeMenuItems } from '../../src/labs/mesos/nodeActions.ts'
 import { findAgentSizeSetting } from '../../src/labs/mesos/parameters/sizeSettings.ts'
 import { buildQuorumNodeMenu } from '../../src/labs/quorum/actions/nodeActions.ts'
 import { buildQuorumRequestItems } from '../../src/labs/quorum/actions/requestActions.ts'
-import { readScenario } from '../../src/loading/readScenario.ts'
 import { createAddWorkerAction } from '../../src/protocols/mapreduce/addWorker.ts'
-import { connectStores } from '../../src/store/connectStores.ts'
-import { loadBuiltInScenario } from '../../src/store/loading/builtInScenarios.ts'
+import { seekClock } from '../../src/store/clock/clock.ts'
+import { holdClock, useClock } from '../../src/store/clock/clockState.ts'
+import { toggleClock } from '../../src/store/clock/toggleClock.ts'
 import { useNotices } from '../../src/store/notices.ts'
-import { stepThroughLastChange } from '../../src/store/player/ownSystemPlayback.ts'
-import { jumpToStep, stopPlayback } from '../../src/store/player/player.ts'
-import { showRunInDefaultSteppingMode } from '../../src/store/player/steppingMode.ts'
+import { jumpToStep } from '../../src/store/player/player.ts'
+import { builtRunOf } from '../../src/store/session/builtRunOf.ts'
 import { editScenario } from '../../src/store/session/editScenario.ts'
-import { scenarioOfCurrentBranch } from '../../src/store/session/openRun.ts'
 import { performAction } from '../../src/store/session/performAction.ts'
 import { mainSession } from '../../src/store/session/session.ts'
+import { entryToUndo } from '../../src/store/session/undoHistory.ts'
+import {
+  BUILDERS,
+  openBuilder,
+  opened,
+  readSavedScenario,
+  reload,
+  setUpBuilderPage,
+  timeOnClock_us,
+  waitForRecording,
+  watch,
+} from '../support/builder.ts'
 import { inputCount } from '../support/inputCount.ts'
 
-beforeAll(() => {
-  vi.stubGlobal('document', { baseURI: 'http://localhost/' })
-  vi.stubGlobal('cancelAnimationFrame', () => {})
-  // With reduced motion, an action reaches its end without animation frames.
-  vi.stubGlobal('matchMedia', () => ({ matches: true }))
-  vi.stubGlobal('fetch', async (url) => new Response(readFileSync(`public${new URL(url).pathname}`)))
-  connectStores()
-})
-afterAll(() => vi.unstubAllGlobals())
+setUpBuilderPage()
 
-const opened = () => mainSession.getState().opened
 const pick = (items, number) => items[number % items.length]
-
-async function settle() {
-  do await new Promise((resolve) => setImmediate(resolve))
-  while (opened().isRecording)
-}
-
-async function open(name) {
-  await mainSession.getState().open((await loadBuiltInScenario(name)).scenario, { builtIn: name })
-  await showRunInDefaultSteppingMode()
-}
 
 /** Clicks a node, and then one of its buttons. */
 const clickNode = (listItems) => (run, a, b) =>
   pick(
-    listItems(pick(run.frame.addresses, a), run).filter(({ action }) => action),
+    listItems(pick(run.frame.addresses, a), run).filter(({ action, disabled }) => action && !disabled),
     b,
-  )?.run()
+  )?.run
 
-const addWorker = ({ frame }) => performAction(createAddWorkerAction(frame))
+const perform = (action) => action && (() => performAction(action))
 
-/** The gestures of each system. Each gets the run on screen and two random numbers. */
+const addWorker = ({ frame }) => perform(createAddWorkerAction(frame))
+
+/** Each gesture gets the run on screen and two random numbers. It returns a function if the page offers the gesture. */
 const GESTURES = {
   'chord-build': [
-    ({ frame }, id) => performAction(createAddNodeAction(frame, id % 64, false)),
-    ({ frame }, key) => performAction({ ...findLookupToVary(frame, 6), key: key % 64 }),
+    ({ frame }, id) => (frame.status(id % 64) ? undefined : perform(createAddNodeAction(frame, id % 64, false))),
+    ({ frame }, key) => {
+      const lookup = findLookupToVary(frame, 6)
+      return perform(lookup && { ...lookup, key: key % 64 })
+    },
     clickNode((node, { frame, scenario }) => getChordNodeMenuItems(node, frame, scenario)),
   ],
   'quorum-build': [
@@ -78,65 +76,112 @@ const GESTURES = {
     clickNode((node, { frame, scenario }) => buildQuorumNodeMenu(node, frame, scenario.config)),
   ],
   'mesos-build': [
-    ({ frame }) => performAction(createAddAgentAction(frame)),
-    ({ frame }) => performAction(createAddFrameworkAction(frame, true)),
-    ({ frame }) => performAction(createAddOwnFrameworkAction(frame)),
-    (_run, cpus) =>
+    ({ frame }) => perform(createAddAgentAction(frame)),
+    ({ frame }) => perform(createAddFrameworkAction(frame, true)),
+    ({ frame }) => perform(createAddOwnFrameworkAction(frame)),
+    (_run, cpus) => () =>
       editScenario('a size', (old) => findAgentSizeSetting(old, 'S1').withAmount(old, 'cpus', 2 + (cpus % 8))),
     ({ frame }, agent) => {
       const [offer] = findOffersOpenToUser(frame)
-      if (offer?.waiting[0]) sendOfferAnswer(offer, { [offer.waiting[0][0]]: pick([...offer.offered.keys()], agent) })
+      const [task] = offer?.waiting[0] ?? []
+      return task && (() => sendOfferAnswer(offer, { [task]: pick([...offer.offered.keys()], agent) }))
     },
     clickNode((node, { frame }) => getMesosNodeMenuItems(node, frame, { canBuild: true })),
   ],
   'mapreduce-build': [
-    (_run, task, worker) =>
-      editScenario('a placement', (old) =>
-        withMapTaskOnWorker(old, { task: task % 3, worker: `w${1 + (worker % 4)}` }),
-      ),
+    ({ recording }, task, worker) =>
+      () =>
+        editScenario('a placement', (old) =>
+          withMapTaskInOwnJob(old, recording, { task: task % 3, worker: `w${1 + (worker % 4)}` }),
+        ),
     addWorker,
     clickNode((node, { frame }) => buildMapReduceNodeMenu(node, frame)),
   ],
   'mapreduce-hdfs-build': [
-    ({ frame, scenario }) => performAction(createAddFileAction(frame, scenario.config)),
+    ({ frame, scenario: { config } }) => {
+      const action = createAddFileAction(frame, config)
+      return isOffered(action, frame, config) ? perform(action) : undefined
+    },
     addWorker,
-    clickNode((node, { frame }) => buildMapReduceNodeMenu(node, frame, { hasJob: false })),
+    ({ frame, scenario }, a, b) => {
+      const model = buildHdfsViewModel(frame, scenario.config)
+      const ids = [
+        ...frame.addresses,
+        ...model.racks.map(({ name }) => idOfRack(name)),
+        ...model.blocks.map(({ id }) => id),
+      ]
+      return pick(buildHdfsMenu(pick(ids, a), frame, model, undefined), b)?.run
+    },
   ],
+}
+
+/** The things that a user may do between two gestures. Each gets a random number below 1000. */
+const INTERLUDES = {
+  nothing() {},
+  watch: (number) => watch(8 * number),
+  glance: (number) => watch(number),
+  settle: () => watch(),
+  pause: toggleClock,
+  seek: (number) => seekClock((useClock.getState().schedule.end_ms * number) / 999),
+  'step back': (number) => jumpToStep(opened().cursor - 1 - (number % 30)),
+  undo: () => mainSession.getState().undo(),
+  reload,
 }
 
 const moves = fc.array(
   fc.record({
+    interludes: fc.array(fc.tuple(fc.constantFrom(...Object.keys(INTERLUDES)), fc.nat(999)), { maxLength: 3 }),
     gesture: fc.nat(99),
     numbers: fc.tuple(fc.nat(999), fc.nat(999)),
-    before: fc.constantFrom('wait', 'wait', 'wait', 'undo', 'stop halfway'),
   }),
   { minLength: 3, maxLength: 7 },
 )
 
-test.each(Object.keys(GESTURES))(
-  'random gestures in %s give the same run as its saved file',
+const listEvents = (steps) => steps.map(({ kind, node, from, time_us }) => [kind, node, from, time_us].join())
+
+/** Checks that the last gesture has a step at the time that was shown, and that the earlier steps have not changed. */
+function expectGestureAt({ cursor, recording }, time_us) {
+  const run = opened()
+  const { actions, step } = builtRunOf(run).gestures.find((gesture) => gesture.step > cursor) ?? {}
+  expect(actions, 'the gesture has no step').toBeDefined()
+  expect([run.recording.step(step).time_us, step <= run.cursor]).toEqual([time_us, true])
+  expect(listEvents(run.recording.steps.slice(0, cursor))).toEqual(listEvents(recording.steps.slice(0, cursor)))
+}
+
+async function expectSavedFileToGiveSameRun() {
+  const { protocol, recording, tree } = opened()
+  const saved = new Recorder(protocol, await readSavedScenario())
+  saved.advance(recording.length + 1)
+  expect(listEvents(saved.recording.steps)).toEqual(listEvents(recording.steps))
+  expect(resultOfRecorder(saved)).toEqual(resultOfRecorder(tree.recorder(0)))
+}
+
+test.each(BUILDERS)(
+  'random gestures in %s happen at the time shown, and the saved file gives the same run',
   { tags: ['slow'] },
   async (name) => {
     const effective = new Set()
-    const property = fc.property(moves, async (list) => {
-      await open(name)
-      for (const { gesture, numbers, before } of list) {
-        if (before === 'undo') mainSession.getState().undo()
-        await settle()
-        if (before === 'stop halfway') {
-          stepThroughLastChange()
-          jumpToStep(Math.floor((opened().cursor + opened().length) / 2))
+    const property = fc.asyncProperty(moves, async (list) => {
+      await openBuilder(name)
+      for (const { interludes, gesture, numbers } of list) {
+        for (const [interlude, number] of interludes) {
+          await INTERLUDES[interlude](number)
+          await waitForRecording()
         }
-        const { tree } = opened()
-        pick(GESTURES[name], gesture)(opened(), ...numbers)
-        await settle()
-        if (opened().tree === tree) continue
+        // The clock waits while the user chooses.
+        const release = holdClock()
+        const [shown, time_us] = [opened(), timeOnClock_us() ?? opened().frame.now_us]
+        const offered = pick(GESTURES[name], gesture)(shown, ...numbers)
+        release()
+        if (offered === undefined) continue
+        offered()
+        await waitForRecording()
+        expect(useNotices.getState().notices.filter(({ kind }) => kind === 'error')).toEqual([])
+        expect([opened().tree === shown.tree, opened().tree.branches.length]).toEqual([false, 1])
         effective.add(gesture % GESTURES[name].length)
-        expect([opened().cursor, opened().tree.branches.length]).toEqual([opened().length, 1])
+        if (typeof entryToUndo(mainSession.getState().undoHistory).change !== 'string') expectGestureAt(shown, time_us)
       }
-      const run = opened()
-      const saved = await readScenario(serializeScenario(scenarioOfCurrentBranch(run)))
-      expect(simulate(run.protocol, saved.scenario)).toEqual(resultOfRecorder(run.tree.recorder(run.branch)))
+      await expectSavedFileToGiveSameRun()
     })
     await fc.assert(property, { numRuns: Math.max(25, inputCount(40)), endOnFailure: true })
     expect(effective.size).toBe(GESTURES[name].length)
@@ -144,34 +189,16 @@ test.each(Object.keys(GESTURES))(
 )
 
 test('a node that is added halfway through a join starts before that join ends', async () => {
-  await open('chord-build')
+  await openBuilder('chord-build')
+  watch()
   performAction(createAddNodeAction(opened().frame, 10, false))
-  await settle()
-  stepThroughLastChange()
-  stopPlayback()
+  await waitForRecording()
+  watch(200)
   expect(opened().frame.inFlight).not.toEqual([])
   performAction(createAddNodeAction(opened().frame, 12, false))
-  await settle()
-  const { frame, scenario, cursor, length } = opened()
+  await waitForRecording()
+  watch()
+  const { frame, scenario } = opened()
   expect(scenario.actions.at(-1)).toMatchObject({ do: 'join', node: 12, at_step: expect.any(Number) })
   expect([3, 10, 12].map((id) => frame.state(id).successor)).toEqual([10, 12, 21])
-  expect(cursor).toBe(length)
-})
-
-test('an action at an earlier step removes all later actions of the user, and says so', async () => {
-  await open('chord-build')
-  const start = opened().length
-  for (const id of [10, 50]) {
-    performAction(createAddNodeAction(opened().frame, id, false))
-    await settle()
-  }
-  jumpToStep(start + 1)
-  performAction({ do: 'crash', node: 41 })
-  await settle()
-  expect(opened().scenario.actions).toMatchObject([
-    { do: 'lookup' },
-    { do: 'join', node: 10 },
-    { do: 'crash', node: 41 },
-  ])
-  expect(useNotices.getState().notices.map(({ title }) => title)).toContain('Your later actions were removed')
 })

@@ -1,6 +1,9 @@
+import { useIsInPredictMode } from '../../features/predict/quizControls.ts'
+import { startClockAt } from '../../store/clock/clock.ts'
 import { getCachedBuiltInScenario } from '../../store/loading/builtInScenarios.ts'
-import { jumpToStep } from '../../store/player/player.ts'
+import { closePanel } from '../../store/panel.ts'
 import { builtInScenarioNameOf, type RunWithoutCursor } from '../../store/session/openRun.ts'
+import { getRunOfMainSession } from '../../store/session/session.ts'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import styles from './Build.module.css'
 
@@ -9,15 +12,21 @@ interface BuildInstructionProps {
   readonly isSteppingThrough: boolean
 }
 
+function returnToClock(): void {
+  closePanel()
+  startClockAt(getRunOfMainSession()?.cursor ?? 0)
+}
+
 /** The one line that names the gestures of a system in "Build your own", or that leads back from a replay. */
 export function BuildInstruction({ opened, isSteppingThrough }: BuildInstructionProps) {
-  if (useImageCaptureStatus((status) => status.isCapturing)) return null
+  const isPredicting = useIsInPredictMode()
+  if (useImageCaptureStatus((status) => status.isCapturing) || isPredicting) return null
   if (isSteppingThrough)
     return (
       <p className={styles.instruction}>
-        Pause the replay to act at this step, or{' '}
-        <button type="button" onClick={() => jumpToStep(opened.length)}>
-          skip to the end
+        Act at any step, or{' '}
+        <button type="button" onClick={returnToClock}>
+          let the clock run
         </button>
         .
       </p>

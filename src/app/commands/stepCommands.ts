@@ -1,4 +1,6 @@
 import { QUIZ_COMMANDS } from '../../features/predict/quizControls.ts'
+import { isOnClock } from '../../store/clock/clockState.ts'
+import { toggleClock } from '../../store/clock/toggleClock.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
@@ -79,7 +81,11 @@ export const protectingAnswer = ({ run, enabled }: CommandBehavior): CommandBeha
 
 /** In self-study mode, playback would run past the next question and reveal its answer. */
 const togglePlayback = () =>
-  useCurrentLectureStopStore.getState().isStudying ? replayLectureScreen() : player().toggle()
+  useCurrentLectureStopStore.getState().isStudying
+    ? replayLectureScreen()
+    : isOnClock()
+      ? toggleClock()
+      : player().toggle()
 
 const milestones = () => getActiveRun()?.recording.milestones ?? []
 

@@ -24,12 +24,12 @@ export interface ScenarioMenuProps {
 export function ScenarioMenu({ lab, topic, current }: ScenarioMenuProps) {
   useEffect(() => studyProgressStore.syncWithOtherTabs(), [])
   const canRename = current === undefined
-  const live = topic.live ? [topic.live] : []
-  const lessons = topic.lessons.slice(0, MAX_MENU_ENTRIES - live.length - (canRename ? 2 : 1))
+  const build = topic.build ? [topic.build] : []
+  const lessons = topic.lessons.slice(0, MAX_MENU_ENTRIES - build.length - (canRename ? 2 : 1))
   return (
     <AppMenuContent>
-      <DropdownMenu.RadioGroup value={current ?? ''}>
-        {[...lessons, ...live].map((name) => {
+      <DropdownMenu.RadioGroup value={(current !== undefined && current === topic.live ? topic.build : current) ?? ''}>
+        {[...lessons, ...build].map((name) => {
           const { title, path } = describeTopicEntry(topic, lab, name)
           return (
             <DropdownMenu.RadioItem

@@ -54,7 +54,7 @@ export function ChapterCard({ topic, status, isCurrent }: Props) {
           )}
         </div>
         <p className={styles.lessons}>
-          {Object.entries({ ...topic.highlights, [topic.live ?? '']: 'Live system' }).map(([name, title]) => (
+          {Object.entries(topic.highlights ?? {}).map(([name, title]) => (
             <a key={name} href={`#/${topic.lab}/${name}`}>
               {title}
               <FinishedLessonTick name={name} />

@@ -36,6 +36,8 @@ export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: La
     QuickSettings: undefined,
     formatViolation: undefined,
     hiddenProperties: () => lens.hidden,
+    // A lab's beliefs depend on its own settings, which the recording of a layer does not have.
+    beliefs: undefined,
     Parameters: () => (
       <Whole>
         <wholeRunViews.Parameters />

@@ -5,19 +5,18 @@ import { SYSTEM_LOADERS } from '../../problems/systems.ts'
 import { passSystemToForm } from '../../problems/systemTexts.ts'
 import { rememberSystem } from '../../store/lastSystems.ts'
 import { showErrorNotice } from '../../store/notices.ts'
-import { scenarioOfCurrentBranch } from '../../store/session/openRun.ts'
-import { getRunOfMainSession } from '../../store/session/session.ts'
 import { navigateToPath, writePendingLink } from '../routing/openPath.ts'
 import { rememberRunOfSystem } from './askedSystem.ts'
+import { readSettledSystem } from './settledSystem.ts'
 
-/** Leads from Build your own to the topic's problems, with the system that is on screen. */
+/** Leads from Build your own to the topic's problems, with the system as it is once it has settled. */
 export async function askAboutSystem(topicId: string): Promise<void> {
   const page = OWN_VALUES_PAGES.find(({ topic }) => topic === topicId)
   const [system, form] = await Promise.all([SYSTEM_LOADERS[topicId]?.(), page && loadOwnValuesForm(page)])
-  const opened = getRunOfMainSession()
-  if (!page || !system || !form || !opened) return
-  const scenario = scenarioOfCurrentBranch(opened)
-  const texts = system.readScenario(system.applyFrame?.(scenario, opened.frame) ?? scenario)
+  const settled = await readSettledSystem()
+  if (!page || !system || !form || !settled) return
+  const { scenario, end } = settled
+  const texts = system.readScenario(system.applyFrame?.(scenario, end) ?? scenario)
   if (texts === undefined)
     return void showErrorNotice('Could not ask a question about this system', [
       'The form of the problems cannot describe this system. Undo your last changes, or make the system smaller.',

@@ -1,4 +1,5 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
+import { useClock } from '../../store/clock/clockState.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
@@ -51,7 +52,7 @@ export class UrlWriter {
 
   writeSoon(): void {
     this.#writeTimer ??= setTimeout(() => {
-      if (usePlayer.getState().targetKeyStep === undefined) return this.flush()
+      if (usePlayer.getState().targetKeyStep === undefined && !useClock.getState().isRunning) return this.flush()
       // A URL update would cost the animation a frame, and would name a step that the animation only passes.
       this.cancelScheduledWrite()
       this.writeSoon()

@@ -2,6 +2,7 @@ import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { UserCodeError } from '../../engine/scenario/userCodeError.ts'
 import { thrownErrorMessage } from '../../engine/text/errorMessage.ts'
 import { setVisibleStackLayer } from '../../store/activeLayer.ts'
+import { useClock } from '../../store/clock/clockState.ts'
 import { showErrorNotice } from '../../store/notices.ts'
 import { stopPlayback } from '../../store/player/player.ts'
 import type { ScenarioSource } from '../../store/session/openRun.ts'
@@ -40,10 +41,14 @@ export async function openScenario(
     // The previous run may have shown only one of its layers. The new run may not have that layer, so return to the
     // normal view.
     setVisibleStackLayer(undefined)
+    useClock.setState({ isPaused: false, isStepping: false })
     const opening = mainSession.getState().open(scenario, source, place)
-    // Clear the selected node, the word that the user followed through MapReduce, and the logical time diagram. They
-    // belong to the previous scenario.
-    mainView.setState({ logicalTime: undefined })
+    // Clear the selected node, the word that the user followed through MapReduce, the logical time diagram and a
+    // closed card of beliefs. They belong to the previous scenario.
+    mainView.setState(({ toggles }) => {
+      const { beliefs, ...others } = toggles
+      return { logicalTime: undefined, toggles: beliefs === false ? others : toggles }
+    })
     mainView.getState().select(undefined)
     mainView.getState().followWord(undefined)
     showPageInMainView(undefined)

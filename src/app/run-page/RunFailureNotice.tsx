@@ -7,6 +7,7 @@ import { notationOf } from '../../narration/notationOf.ts'
 import { findFirstInvariantViolations } from '../../scene/firstViolations.ts'
 import { formatViolatedProperty } from '../../scene/invariantStatus.ts'
 import { formatStepNumber } from '../../scene/stepNumber.ts'
+import { isOnClock, useClock } from '../../store/clock/clockState.ts'
 import { currentConclusion, getHeadlineForUserCodeError } from '../../store/player/keySteps.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
 import { useRunAnalysis } from '../../store/session/analyzeMainRun.ts'
@@ -51,9 +52,11 @@ function NoticeOfLab({ opened, views, namesRemedy, offeredRemedy, isSpokenOnly }
   )
   // A conclusion already states every problem.
   const hasConclusion = currentConclusion(opened) !== undefined
+  // So does the sentence of a settled system, which must not be followed by the failures of earlier actions.
+  const isSummarized = useClock(isOnClock) || hasConclusion
   const atEnd = useMemo(
-    () => (isAtEnd && !hasConclusion ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
-    [isAtEnd, hasConclusion, protocol, frame, scenario],
+    () => (isAtEnd && !isSummarized ? (protocol.progress?.stuck?.(frame, scenario) ?? []) : []),
+    [isAtEnd, isSummarized, protocol, frame, scenario],
   )
   const isExplained = findWrittenReplaySummary(opened) !== undefined
   const problems = hidesVerdicts || isExplained ? [] : userError === undefined ? atEnd : [userError]

@@ -12,7 +12,7 @@ import { FeatureSlot } from '../../ui/slots.tsx'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { formatStepPosition } from '../../ui/timeline/controls/stepCounterText.ts'
 import { useLabTitle } from '../header/useCurrentTopic.ts'
-import { OwnSystemButton } from '../own-system/OwnSystemButton.tsx'
+import { TopicLineWithControls } from '../own-system/TopicLineWithControls.tsx'
 import { useMarkLessonFinished } from '../progress/useMarkLessonFinished.ts'
 import { useInertWhileNavigating } from '../routing/pendingNavigation.ts'
 import { ViolationAlert } from '../sidebar/invariantReports.tsx'
@@ -52,9 +52,9 @@ export function RunPageGrid({ lab, views, run, WholeRunScope, children }: LabRun
   const summary = <SummaryCard hasNotice={page.isNoticeInSummary} />
   const topicLine = (
     <BackToExerciseLink opened={run}>
-      <OwnSystemButton page={page}>
+      <TopicLineWithControls page={page}>
         <TopicBreadcrumb opened={run} lessons={views.lessons} />
-      </OwnSystemButton>
+      </TopicLineWithControls>
     </BackToExerciseLink>
   )
   return (
@@ -84,7 +84,7 @@ export function RunPageGrid({ lab, views, run, WholeRunScope, children }: LabRun
         </div>
       ) : (
         <RunStage
-          {...{ page, layout, topicLine, figure }}
+          {...{ page, layout, topicLine, figure, hasSidebar }}
           isFigureAlone={isPresenting && !hasSidebar && !hasPanelColumn}
         >
           {page.summary === 'overFigure' && <SummaryOverFigure>{summary}</SummaryOverFigure>}

@@ -10,20 +10,23 @@ import { useCauseExperiments } from '../../store/session/analyzeMainRun.ts'
 import { openingOfConclusion } from '../../store/session/conclusionOf.ts'
 import { useView } from '../../store/view.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
+import { BuilderNarration } from '../build/BuilderNarration.tsx'
 import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { OutcomeTableButton } from '../outcome/OutcomeTableButton.tsx'
 import styles from './LabRunPage.module.css'
 import { RunFailureNotice } from './RunFailureNotice.tsx'
 import { isLessonRun, type RunPage } from './useRunPage.ts'
 
-interface RunSentenceProps extends Pick<RunPage, 'hasActivity'> {
+interface RunSentenceProps {
+  readonly page: RunPage
   readonly topicLine: ReactNode
   /** The notes below the sentence. */
   readonly children: ReactNode
 }
 
 /** The box of the sentence. A conclusion that appears before its cause gets a smaller font, to leave space for it. */
-export function RunSentence({ hasActivity, topicLine, children }: RunSentenceProps) {
+export function RunSentence({ page: { hasActivity, clockRules }, topicLine, children }: RunSentenceProps) {
+  const headline = useHeadlineIfSelectionChanged()
   const narrated = useNarratedRun()
   const isTesting = useCauseExperiments()
   const hasConclusion = !hasActivity && narrated !== undefined && currentConclusion(narrated) !== undefined
@@ -34,13 +37,13 @@ export function RunSentence({ hasActivity, topicLine, children }: RunSentencePro
   return (
     <div
       className={styles.narration}
-      data-conclusion={hasConclusion || undefined}
+      data-conclusion={hasConclusion || clockRules !== undefined || undefined}
       data-reserved={(hasConclusion && reservedFor === narrated.recording) || undefined}
       aria-busy={isWaiting || undefined}
     >
       <div className={styles.topic}>{topicLine}</div>
       <div className={styles.sentence}>
-        <StepNarration headline={useHeadlineIfSelectionChanged()} isTesting={isTesting} />
+        {clockRules ? <BuilderNarration rules={clockRules} /> : <StepNarration {...{ headline, isTesting }} />}
       </div>
       {children}
     </div>

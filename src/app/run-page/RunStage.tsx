@@ -5,6 +5,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { mainView, useView } from '../../store/view.ts'
 import { useWhatIfSlots } from '../../store/whatIfSlots.ts'
+import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
@@ -23,15 +24,23 @@ interface RunStageProps {
   readonly figure: RefObject<HTMLDivElement | null>
   /** Whether nothing is beside the figure, so that an audience can see it larger. */
   readonly isFigureAlone: boolean
+  readonly hasSidebar: boolean
   /** Covers the figure. */
   readonly children: ReactNode
 }
 
 /** The sentence with the lab's actions beside it, and the figure. */
-export function RunStage({ page, layout, topicLine, figure, isFigureAlone, children }: RunStageProps) {
-  const { views, isLayer } = page
+export function RunStage({ page, layout, topicLine, figure, isFigureAlone, hasSidebar, children }: RunStageProps) {
+  const { views, isLayer, isOwnSystem } = page
   // A user who has selected a node is about to act on it.
-  useEffect(() => mainView.subscribe(({ selected }) => selected !== undefined && warmUpAnalysis()), [])
+  useEffect(
+    () => mainView.subscribe(({ selected }) => selected !== undefined && !isOwnSystem && warmUpAnalysis()),
+    [isOwnSystem],
+  )
+  // A printed page always has a panel, but shows the figure and its card as they are on screen.
+  const isPrinting = useMediaQuery('print')
+  const [hasPanel, setHasPanel] = useState(hasSidebar)
+  if (!isPrinting && hasPanel !== hasSidebar) setHasPanel(hasSidebar)
   const zoom = useFigureTextScale()
   const showsActions = useView(({ toggles }) => layout.offers.actions || toggles.controls === true)
   const [besideSentence, setBesideSentence] = useState<HTMLElement | null>(null)
@@ -48,7 +57,7 @@ export function RunStage({ page, layout, topicLine, figure, isFigureAlone, child
       <RunPageActionsContext value={actions}>
         <WhatIfStrip opened={isLayer ? getRunOfMainSession() : page.run} />
         <div className={styles.story}>
-          <RunSentence hasActivity={page.hasActivity} topicLine={topicLine}>
+          <RunSentence page={page} topicLine={topicLine}>
             <layout.BelowSentence {...page} />
           </RunSentence>
           {showsActions && (
@@ -65,7 +74,7 @@ export function RunStage({ page, layout, topicLine, figure, isFigureAlone, child
           style={{ '--zoom': zoom } as CSSProperties}
         >
           <FigureZoomContext value={zoom}>
-            <LabFigure views={views} />
+            <LabFigure views={views} hasPanel={hasPanel} />
           </FigureZoomContext>
           {children}
         </div>

@@ -1,15 +1,18 @@
 // Each mode of the run page is a layout of the same parts. The embed has its own page, in `embed/MinimalRunPage.tsx`.
+
 import type { ReactNode } from 'react'
 import { useAtCursor } from '../../store/player/atCursor.ts'
-import { isAtOrNearEnd } from '../../store/player/ownSystemPlayback.ts'
 import { useIsSteppingByKeySteps } from '../../store/player/player.ts'
+import { isAtEndOfRun } from '../../store/player/runEnd.ts'
 import { useIsStudying } from '../../store/presentedStop.ts'
 import { useIsOwnSystem } from '../../store/session/useIsOwnSystem.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { Timeline } from '../../ui/timeline/Timeline.tsx'
 import { BuildBar } from '../build/BuildBar.tsx'
 import { BuildInstruction } from '../build/BuildInstruction.tsx'
+import { ClockControls } from '../build/ClockControls.tsx'
 import { isInLecture, useLecture } from '../lecture/lectureStore.ts'
+import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 import { PanelToggles } from '../sidebar/PanelToggles.tsx'
 import { PresenterBar } from './PresenterBar.tsx'
 import { NoticeBelowSentence, OutcomeButtonBelowSentence } from './RunSentence.tsx'
@@ -49,23 +52,26 @@ const LESSON_LAYOUT: RunPageLayout = {
   Footer: (page) => !page.hasIntro && renderTimeline(page),
 }
 
-const useIsSteppingThrough = (): boolean =>
-  useAtCursor((opened, { targetKeyStep }) => !isAtOrNearEnd(opened, targetKeyStep)) === true
+/** A notice about an invariant would come and go while the clock runs, and would move the figure each time. */
+function BuilderNotes(page: RunPage) {
+  const isSettled = useAtCursor(isAtEndOfRun) === true
+  return (
+    <>
+      <BuildInstruction opened={page.run} isSteppingThrough={page.clockRules === undefined} />
+      {(isSettled || page.clockRules === undefined) && <NoticeBelowSentence {...page} />}
+    </>
+  )
+}
 
 const BUILDER_LAYOUT: RunPageLayout = {
   ...LESSON_LAYOUT,
-  BelowSentence: function BuilderNotes(page) {
-    return (
-      <>
-        <BuildInstruction opened={page.run} isSteppingThrough={useIsSteppingThrough()} />
-        <NoticeBelowSentence {...page} />
-      </>
-    )
-  },
-  Footer: function BuilderFooter(page) {
-    const hasTimeline = useIsSteppingThrough() || page.showsMessages
-    return hasTimeline ? renderTimeline(page) : <BuildBar>{renderPanelToggles(page)}</BuildBar>
-  },
+  BelowSentence: BuilderNotes,
+  Footer: (page) =>
+    page.clockRules && !page.showsMessages ? (
+      <BuildBar rules={page.clockRules}>{renderPanelToggles(page)}</BuildBar>
+    ) : (
+      renderTimeline(page)
+    ),
 }
 
 const PRESENTER_LAYOUT: RunPageLayout = {
@@ -79,11 +85,11 @@ const PRESENTER_LAYOUT: RunPageLayout = {
     return (
       <>
         {(page.summary === undefined || skipsSummary) && <OutcomeButtonBelowSentence {...page} />}
-        {!isKeyStepMode && <NoticeBelowSentence {...page} namesRemedy />}
+        {!isKeyStepMode && !page.clockRules && <NoticeBelowSentence {...page} namesRemedy />}
       </>
     )
   },
-  Footer: () => <PresenterBar />,
+  Footer: ({ clockRules }) => (clockRules ? <PresenterFooter progress={<ClockControls />} /> : <PresenterBar />),
 }
 
 /** The chapter explains its own screens, and has its own footer. */

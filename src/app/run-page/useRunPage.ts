@@ -1,6 +1,10 @@
+import { useLayoutEffect } from 'react'
 import { isUnchangedOwnLesson } from '../../engine/scenario/scenario.ts'
 import { useLogicalTimeSettings } from '../../features/logical-time/settings.ts'
 import type { LabViews } from '../../labs/lab.ts'
+import type { BuilderRules } from '../../scene/builder/builderRules.ts'
+import { attachClock } from '../../store/clock/clock.ts'
+import { useClock } from '../../store/clock/clockState.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { useAtCursor } from '../../store/player/atCursor.ts'
 import { usePreferences } from '../../store/preferences.ts'
@@ -10,6 +14,7 @@ import { useIsOwnSystem } from '../../store/session/useIsOwnSystem.ts'
 import { useView } from '../../store/view.ts'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
+import { usePrefersReducedMotion } from '../../ui/hooks/usePrefersReducedMotion.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { type PaneChoices, usePaneChoices } from '../sidebar/usePaneChoices.ts'
@@ -28,6 +33,8 @@ export interface RunPage {
   /** Whether the page shows only one layer of a run that combines several systems. */
   readonly isLayer: boolean
   readonly isOwnSystem: boolean
+  /** Set while the clock of "Build your own" plays the run, and the user is not stepping through it. */
+  readonly clockRules: BuilderRules | undefined
   /** Whether a lecture has a text, a question or a task beside the run. Nothing else may then give away the answer. */
   readonly hasActivity: boolean
   /** Whether a lab's first screen takes the place of the stage. */
@@ -49,6 +56,11 @@ export interface RunPage {
 export function useRunPage(given: Pick<RunPage, 'views' | 'run' | 'isLayer'>, rules: SideRules): RunPage {
   const { views, run, isLayer } = given
   const isOwnSystem = useIsOwnSystem()
+  const builder = isOwnSystem ? views.builder : undefined
+  const isMotionReduced = usePrefersReducedMotion()
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the clock reads the preference when it starts
+  useLayoutEffect(() => builder && attachClock(builder), [builder, isMotionReduced])
+  const isStepping = useClock((clock) => clock.isStepping)
   const hasActivity = useCurrentLectureStopStore((stop) => stop.hasActivity)
   const revealsFuture = useView((view) => view.revealsFuture)
   const showsLogicalTime = useLogicalTimeSettings() !== undefined
@@ -67,6 +79,7 @@ export function useRunPage(given: Pick<RunPage, 'views' | 'run' | 'isLayer'>, ru
   return {
     ...given,
     isOwnSystem,
+    clockRules: isStepping ? undefined : builder,
     hasActivity,
     hasIntro: isAtIntro && revealsFuture && !panel && !showsLogicalTime,
     showsLogicalTime,

@@ -118,14 +118,15 @@ const entryOf = (id: SearchDocument['id']): SearchEntry | undefined =>
 
 /**
  * Keeps one result for each content, at the rank of its best match. A lecture needs a speaker, so a lesson or a chapter
- * replaces it if that matches as much of the query.
+ * replaces it if that matches as much of the query. A live system replaces its chapter's stop, because no list offers it.
  */
 function mergeSharedContent(ranked: readonly RankedDocument[]): RankedDocument[] {
   return [...Map.groupBy(ranked, ({ id }) => entryOf(id)?.content ?? id).values()].flatMap((group) => {
     const [best] = group
     if (best === undefined) return []
-    const forSelfStudy = group.find(({ id, share }) => entryOf(id)?.kind !== 'lecture' && share >= best.share)
-    return { ...best, id: (forSelfStudy ?? best).id }
+    const forSelfStudy = group.filter(({ id, share }) => entryOf(id)?.kind !== 'lecture' && share >= best.share)
+    const live = forSelfStudy.find(({ id }) => entryOf(id)?.kind === 'live')
+    return { ...best, id: (live ?? forSelfStudy[0] ?? best).id }
   })
 }
 

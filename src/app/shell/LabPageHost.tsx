@@ -1,4 +1,5 @@
 import { useEffect, useMemo, useRef, useState } from 'react'
+import { isFailureRoundUrl } from '../../engine/lecture/lecture.ts'
 import type { LectureKeyStep } from '../../engine/lecture/lectureKeyStep.ts'
 import type { Sentence } from '../../engine/record/stepNote.ts'
 import { doAllResultChecksPass } from '../../engine/run/resultSnapshot.ts'
@@ -17,6 +18,8 @@ import { usePageBoxMeasurement } from '../../ui/page/pageBox.ts'
 import { useScreenToggles } from '../../ui/page/useScreenToggles.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
+import { SystemTabs } from '../own-system/SystemTabs.tsx'
+import { useIsTopicLinePlain } from '../own-system/useIsTopicLinePlain.ts'
 import { TeacherActionsContext, type TeacherActionsProps } from '../practice/own-values/teacherActions.ts'
 import { TopicLine } from '../presenter/TopicLine.tsx'
 import { savePageStateInUrl } from '../routing/links.ts'
@@ -55,6 +58,8 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
   const main = useRef<HTMLElement>(null)
   usePageBoxMeasurement(main, presenting)
   const topic = findCourseTopic(lab.id, page.id)
+  const hasTabs = !useIsTopicLinePlain() && topic?.live === page.id && !isFailureRoundUrl(page.rest)
+  const tabs = hasTabs && <SystemTabs topic={topic} current="live" />
   return (
     <main
       ref={main}
@@ -71,7 +76,7 @@ export function LabPageHost({ lab, page }: { lab: LabWithContents; page: LabPage
       {presenting && <TopicLine topic={`${topic?.title} · ${entry?.title ?? ''}`} />}
       {Content && (
         <LectureHeadlineContext value={claim}>
-          <LabPageTopicContext value={topic && { title: topic.title, path: formatTopicPath(topic) }}>
+          <LabPageTopicContext value={topic && { title: topic.title, path: formatTopicPath(topic), tabs }}>
             <TeacherActionsContext value={renderTeacherActions}>
               <Content
                 runs={entry?.runs}

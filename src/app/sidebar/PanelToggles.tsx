@@ -1,5 +1,6 @@
 import { CircleCheck, Code, type LucideIcon, Table2, Waypoints } from 'lucide-react'
 import { memo } from 'react'
+import { findById } from '../../engine/text/collections.ts'
 import { useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import { closePanel } from '../../store/panel.ts'
 import { usePreferences } from '../../store/preferences.ts'
@@ -33,7 +34,7 @@ export const PanelToggles = memo(function PanelToggles({ panes, open, showsMessa
     <div className={styles.toggles} role="group" aria-label="Panels">
       {TOGGLES.map(([id, label, Icon]) => {
         const tabs = panes.filter((item) => toggleOfPane(item.id) === id)
-        const pane = tabs.find((item) => hasSelection && item.id === 'State') ?? tabs[0]
+        const pane = findById(tabs, 'Beliefs') ?? tabs.find((item) => hasSelection && item.id === 'State') ?? tabs[0]
         if (id !== 'Messages' && pane === undefined) return null
         const isOpen = pane ? open !== undefined && toggleOfPane(open.id) === id : showsMessages
         const toggle = () => {

@@ -46,7 +46,8 @@ export function Sidebar({ panes, open, hasHeader, alert, summary }: Props) {
 
 function SidebarHeader({ tabs, open }: { tabs: readonly SidebarPane[]; open: SidebarPane | undefined }) {
   const selected = useChosenNode()
-  const hasStateTab = tabs.some(({ id }) => id === 'State')
+  // The card follows the selection by itself.
+  const hasStateTab = open?.id !== 'Beliefs' && tabs.some(({ id }) => id === 'State')
   const selectedBefore = useRef(selected)
   useEffect(() => {
     // The user has just selected a node, so its state replaces any other tab.

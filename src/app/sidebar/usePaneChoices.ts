@@ -7,6 +7,7 @@ import type { LabViews } from '../../labs/lab.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { toggleOfPane, useSidebar } from '../../store/sidebar.ts'
 import { useView } from '../../store/view.ts'
+import { createBeliefPane } from '../../ui/beliefs/BeliefPane.tsx'
 import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
@@ -31,11 +32,14 @@ export function usePaneChoices(views: LabViews, scenario: Scenario): PaneChoices
   const chosen = useSidebar(({ pane }) => pane)
   const remembered = usePreferences(({ sidePanel }) => sidePanel)
   const hasChosenEvents = Boolean(useLogicalTimeSettings()?.events?.length)
-  const panes = useMemo(() => views.panes.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true), [views, scenario])
+  const all = useMemo(() => (views.beliefs ? [createBeliefPane(views.beliefs), ...views.panes] : views.panes), [views])
+  const panes = useMemo(() => all.filter(({ appliesTo }) => appliesTo?.(scenario) ?? true), [all, scenario])
   const find = (wanted: string | undefined) =>
     findById(panes, wanted) ?? panes.find(({ id }) => toggleOfPane(id) === wanted)
   function findPaneOfUser(): SidebarPane | undefined {
-    if (isPrinting) return find('State')
+    // The card is printed beside the figure.
+    if (isPrinting)
+      return findById(panes, 'State') ?? panes.find(({ id }) => id !== 'Beliefs' && toggleOfPane(id) === 'State')
     if (hasChosenEvents && (chosen ?? 'Events') === 'Events') return LOGICAL_TIME_EVENTS_PANE
     if (chosen !== undefined) return find(chosen)
     const ofLesson = panes.find(
@@ -44,7 +48,7 @@ export function usePaneChoices(views: LabViews, scenario: Scenario): PaneChoices
         (opensByDefault === 'besideFigure' && !isNarrow) ||
         (id === 'Code' && paneOfKeyStep === id),
     )
-    return ofLesson ?? find(remembered)
+    return ofLesson ?? (remembered === 'State' ? find('Beliefs') : undefined) ?? find(remembered)
   }
   return { panes, ofScreen: findById(panes, paneOfKeyStep), ofUser: findPaneOfUser() }
 }

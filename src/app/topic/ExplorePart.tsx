@@ -1,5 +1,5 @@
 import thumbnailLoaders from 'virtual:topic-pictures'
-import { Activity, Code, MousePointerClick } from 'lucide-react'
+import { Code, type LucideIcon, MousePointerClick } from 'lucide-react'
 import { Fragment, useEffect, useState } from 'react'
 import { formatCount } from '../../engine/text/plural.ts'
 import type { CourseTopic } from '../../labs/catalog.ts'
@@ -15,7 +15,9 @@ import { OWN_CODE_TOOLS } from './ownCodeTools.ts'
 import styles from './TopicPage.module.css'
 import { describeTopicEntry, type TopicEntry } from './topicEntries.ts'
 
-/** "Build your own", the main lessons, the live system, and a closed list of all other lessons. */
+const BUILD_HINT = 'Change a small system while it runs, or open the live system in its second tab'
+
+/** "Build your own", the main lessons, and a closed list of all other lessons. */
 export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithContents }) {
   const thumbnails = useLessonThumbnails(topic)
   const describe = (name: string) => describeTopicEntry(topic, lab, name)
@@ -26,7 +28,7 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
     <section className={styles.explore} aria-label="Explore">
       <h2>Explore</h2>
       <p>Step through a lesson, then change it and see the effect.</p>
-      {topic.build && <EntryRow {...describe(topic.build)} Icon={MousePointerClick} />}
+      {topic.build && <EntryRow {...describe(topic.build)} hint={BUILD_HINT} Icon={MousePointerClick} />}
       <ul className={styles.lessons}>
         {topic.lessons.map(describe).map(({ name, path, title, slides }) => (
           <li key={name}>
@@ -39,7 +41,6 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
           </li>
         ))}
       </ul>
-      {topic.live && <EntryRow {...describe(topic.live)} Icon={Activity} />}
       {tool && <LinkRow Icon={Code} label={tool.title} hint={tool.note} onClick={tool.open} />}
       <DisclosureRow label="More lessons" status={count > 0 ? formatCount(count, 'lesson') : undefined}>
         {groups.map(([heading, names]) => (
@@ -60,7 +61,7 @@ export function ExplorePart({ topic, lab }: { topic: CourseTopic; lab: LabWithCo
   )
 }
 
-export function EntryRow({ name, title, slides, ...row }: TopicEntry & { Icon?: typeof Activity }) {
+export function EntryRow({ name, title, slides, ...row }: TopicEntry & { Icon?: LucideIcon }) {
   const label = (
     <>
       {title}

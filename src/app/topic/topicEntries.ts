@@ -24,7 +24,7 @@ export function describeTopicEntry(topic: CourseTopic, lab: LabWithContents, nam
   return {
     name,
     path: `/${lab.id}/${name}`,
-    title: name === topic.live ? 'Live system' : shown,
+    title: shown,
     hint: page?.hint,
     slides,
   }

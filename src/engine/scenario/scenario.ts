@@ -32,6 +32,8 @@ type ActionFields<Node extends Address = Address> = {
   readonly mark?: string
   /** The id by which key steps refer to this action. By default, the text of `mark` is the id. */
   readonly mark_id?: string
+  /** The user added this action together with the one before it, so Undo removes both. */
+  readonly with_previous?: boolean
   /** The action does not run. It stays in the list, because the actions also decide which clients exist. */
   readonly omitted?: boolean
   readonly node?: Node

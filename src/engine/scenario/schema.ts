@@ -139,6 +139,10 @@ const commonActionFields = {
     'The name by which a key step (a step at which a lecture stops) refers to this action. By default, it is the text of the field "mark". Set it if you want to reword that text without editing the key steps.',
     nameSchema,
   ),
+  with_previous: optionalField(
+    'If true, the user added this action together with the one before it in Build your own, so Undo removes both.',
+    v.boolean(),
+  ),
   omitted: optionalField(
     'If true, the action does not run. A change during a lecture sets this field on the later actions.',
     v.boolean(),
@@ -283,7 +287,7 @@ export const keyStepSchema = strictObjectSchema({
   question: optionalField('A question that the lecturer can ask the class at this key step.', textSchema(200)),
   notes: optionalField('Speaker notes, which the audience does not see.', textSchema(SCENARIO_LIMITS.text)),
   show: optionalField(
-    'The parts of the screen to switch on (true) or off (false): "pseudocode", "table", or the name of a layer of the figure.',
+    'The parts of the screen to switch on (true) or off (false): "pseudocode", "table", "beliefs" (in the core topics), or the name of a layer of the figure.',
     v.pipe(v.record(textSchema(40), v.boolean()), v.maxEntries(20, 'at most 20 parts')),
   ),
   in_flight: optionalField('If true, the key step stops while its message is still in flight.', v.boolean()),

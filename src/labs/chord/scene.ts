@@ -12,6 +12,8 @@ import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
 import { areRingNodesDrawnAsDots } from '../dht/ring/ringNodes.ts'
 import type { SizedRingLayout } from '../dht/ring/ringSizes.ts'
+import { findMainChordNode } from './beliefs/mainNode.ts'
+import { buildRepairShapes, focusOnRepair, isServingUser, REPAIR_TOGGLES } from './layout/repairShapes.ts'
 import { hasFingerRuler } from './layout/ringMeasurements.ts'
 import type { ChordRingShapes } from './layout/ringShapes.ts'
 import { computeRingViewport, MAX_NODES_AND_KEYS_IN_SVG } from './layout/ringViewport.ts'
@@ -50,6 +52,8 @@ interface ChordViewState {
   readonly isMomentShown?: boolean
   /** Whether the user has changed the pseudocode. */
   readonly isMutated?: boolean
+  /** The node whose beliefs are shown beside the figure. */
+  readonly nodeOfCard?: DhtId | undefined
 }
 
 export type ChordScene = ReturnType<typeof buildChordScene>
@@ -57,21 +61,25 @@ export type ChordScene = ReturnType<typeof buildChordScene>
 /** After every step, the scene checks whether the ring has split, unless the ring has more nodes than this. */
 const MAX_NODES_FOR_SPLIT_CHECK = 64
 
+/** The card of beliefs shows what these panels and the node cards show. */
+const PANELS_OF_NODES: readonly (string | undefined)[] = ['fingers', 'lists', undefined]
+
 /** Chooses the panel beside the ring. If `kind` is undefined, the node cards take its place. */
 function choosePanel(
   { frame, config, toggles, chosen, actions, canBuild }: ChordSceneInput,
   isAtEnd: boolean,
   isStatePaneOpen: boolean,
   settled: SettledRing | undefined,
+  isRepairing: boolean,
 ) {
-  const pair = toggles.comparison ? findVisibleSameKeyLookupPair(frame, config) : undefined
+  const pair = toggles.comparison && !isRepairing ? findVisibleSameKeyLookupPair(frame, config) : undefined
   // A user who drags a key back to an earlier position has not asked for a comparison.
   const comparison = canBuild && pair?.lookups[1]?.repeatNote ? undefined : pair
   const focus = settled?.focus ?? getDisplayedStepDetails(frame)
   // The table of the node that a lookup is about to reach lets a student choose the next hop before the node does.
   const receiver = toggles.receiver ? frame.inFlight[0]?.to : undefined
-  const owner =
-    settled?.subject ?? chooseNodeWhoseFingersToShow(frame, focus, (chosen ?? receiver) as DhtId | undefined)
+  const preferred = chosen ?? (isRepairing ? findMainChordNode(frame) : receiver)
+  const owner = settled?.subject ?? chooseNodeWhoseFingersToShow(frame, focus, preferred as DhtId | undefined)
   const table = settled
     ? buildFingerTableOfSettledRing(frame, settled, config.bits)
     : owner === undefined
@@ -98,17 +106,16 @@ function choosePanel(
     return comparison && 'comparison'
   }
   const kind = chooseKind()
-  return { kind, comparison, table: kind === 'fingers' ? table : undefined } as const
+  return {
+    kind,
+    comparison,
+    table: kind === 'fingers' ? table : undefined,
+  } as const
 }
 
 /** In "Build your own", the end of the run shows the result of the user's last action, or the selected node. */
 function findSettledRing(input: ChordSceneInput) {
-  const { frame, recording, config, chosen, actions, userChanges, canBuild, isAtEnd, isAnimating, keyStep } = input
-  // The sentence gives the result at once, and the messages of a repair would pass too quickly to be read.
-  if (canBuild && isAnimating && (keyStep?.step ?? recording.length) === recording.length) {
-    const action = actions.findLast((one) => one.do !== 'advance')
-    if (action && 'node' in action) return describeSettledRing(frame, config, action)
-  }
+  const { frame, config, chosen, actions, userChanges, canBuild, isAtEnd } = input
   if (!canBuild || !isAtEnd || frame.next || frame.featuredMessages) return undefined
   if (chosen !== undefined && isNodeUp(frame, chosen)) return describeSelectionOnSettledRing(chosen as DhtId)
   return describeSettledRing(frame, config, userChanges.at(-1)?.action ?? actions.at(-1))
@@ -146,8 +153,13 @@ function chooseFocus(
 }
 
 /** Makes the decisions that do not depend on the camera or the pointer. */
-function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMomentShown: boolean) {
-  const { frame, recording, config, box, textScale, toggles, keySteps = [] } = input
+function describeStep(
+  input: ChordSceneInput,
+  isStatePaneOpen: boolean,
+  isMomentShown: boolean,
+  nodeOfCard: DhtId | undefined,
+) {
+  const { frame, recording, config, box, textScale, keySteps = [] } = input
   const question = input.keyStep?.isQuestion ? input.keyStep : undefined
   const cache = getRunCache(recording)
   const clicked = input.chosen as DhtId | undefined
@@ -158,13 +170,18 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
   const isAboutOutcome = isOutcome && (clicked === undefined || !isNodeUp(frame, clicked))
   const broken = frame.addresses.length <= MAX_NODES_FOR_SPLIT_CHECK && isRingBroken(frame)
   const candidate = broken ? undefined : findSettledRing(input)
-  const panel = choosePanel(input, isAtEnd, isStatePaneOpen, candidate)
+  const isRepairing =
+    input.canBuild && !input.keyStep && (input.isAnimating || isAtEnd) && !candidate && !isServingUser(frame)
+  const toggles = isRepairing ? { ...input.toggles, ...REPAIR_TOGGLES } : input.toggles
+  const panel = choosePanel(input, isAtEnd, isStatePaneOpen, candidate, isRepairing)
+  const isReplacedByCard = nodeOfCard !== undefined && PANELS_OF_NODES.includes(panel.kind)
   // The cards and the other panels have their own marks on the ring.
   const settled = panel.kind === 'fingers' ? candidate : undefined
   // In a narrow box, an outcome's sentence is long, and cards would leave the ring too small to show its cause.
   const hasCards = toggles.cards && !(isAboutOutcome && isNarrowBox(box))
   const awaitsTable = config.routing === 'finger' && input.togglesAroundQuestion?.some(({ fingers = true }) => fingers)
-  const content = panel.kind ? 'panel' : hasCards ? 'cards' : awaitsTable ? 'reserved' : 'none'
+  const ownContent = panel.kind ? 'panel' : hasCards ? 'cards' : awaitsTable ? 'reserved' : 'none'
+  const content = isReplacedByCard ? (panel.kind ? 'beliefs' : 'none') : ownContent
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
   const hasLists = panel.kind === 'lists'
   const layout = cache.layOut(box, textScale, config, recording.length, hasDots, content, hasLists, isAtEnd)
@@ -179,8 +196,9 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
   return {
     ...layout,
     ...highlights,
-    focus: settled?.focus ?? highlights.focus,
+    focus: settled?.focus ?? (isRepairing ? focusOnRepair(highlights.focus, nodeOfCard) : highlights.focus),
     settled,
+    isRepairing,
     frame,
     config,
     toggles,
@@ -194,8 +212,12 @@ function describeStep(input: ChordSceneInput, isStatePaneOpen: boolean, isMoment
     // The table's comparison of each finger with the key would answer a question about the next hop.
     table: question && panel.table ? { ...panel.table, search: undefined, soughtKey: undefined } : panel.table,
     keysGivenInQuestion: question && (question.subjects.keys ?? []),
-    selected: listOwner ?? panel.table?.owner ?? (input.selected as DhtId | undefined),
-    running: isAboutOtherNodes ? undefined : (findNodeThatRuns(highlights.stepFocus.lastStep) as DhtId | undefined),
+    selected: isRepairing ? clicked : (listOwner ?? panel.table?.owner ?? (input.selected as DhtId | undefined)),
+    running: isRepairing
+      ? nodeOfCard
+      : isAboutOtherNodes
+        ? undefined
+        : (findNodeThatRuns(highlights.stepFocus.lastStep) as DhtId | undefined),
     hasHeadline: keySteps.some(({ step, isDerived }) => step === cursor && !isDerived),
     showsFallbacks: toggles.fallbacks && showsEnd,
     /** Whether notes on the evidence of the outcome may replace the cards. */
@@ -264,7 +286,12 @@ function findHighlightSubject(
 /** Lays out the ring with its marks, and chooses the cards or the panel beside it. */
 export function buildChordScene(input: ChordSceneInput, view: ChordViewState = {}) {
   const { camera = DEFAULT_CAMERA, pointedFingers, shownPaths = 'both', isStatePaneOpen = false } = view
-  const { table, snapshot, usesCanvas, ...step } = describeLastStep(input, isStatePaneOpen, view.isMomentShown ?? false)
+  const { table, snapshot, usesCanvas, ...step } = describeLastStep(
+    input,
+    isStatePaneOpen,
+    view.isMomentShown ?? false,
+    view.nodeOfCard,
+  )
   const { ring, space, textSpace, isMovable } = step
   const viewport = getRunCache(input.recording).view(
     snapshot,
@@ -279,7 +306,9 @@ export function buildChordScene(input: ChordSceneInput, view: ChordViewState = {
   const inputs = { ...step, fingers, hovered, shownPaths, isMutated: view.isMutated, isTight: space !== textSpace }
   const shapes = step.settled
     ? buildSettledRingShapes(viewport, inputs, step.settled)
-    : buildChordStageShapes(viewport, inputs)
+    : step.isRepairing
+      ? buildRepairShapes(viewport, inputs)
+      : buildChordStageShapes(viewport, inputs)
   // A guided screen's chart of hop counts is about the whole ring, so zoom buttons would only distract from it.
   const isOverview = !input.canExplore && step.panel === 'hopCounts' && !viewport.box
   return {

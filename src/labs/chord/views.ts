@@ -10,6 +10,8 @@ import { createDhtPaletteCommands } from '../dht/commands.ts'
 import { listDhtNodesForTimeline } from '../dht/lanes.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
+import { chordBeliefs } from './beliefs/nodeBeliefs.ts'
+import { chordBuilderRules } from './builder/rules.ts'
 import { ChordStage } from './components/ChordStage.tsx'
 import { chordLegend } from './legend.tsx'
 import { chordLessons } from './lessons.ts'
@@ -32,6 +34,8 @@ export const chordViews = defineLabViews<ChordState, ChordConfig, ChordAction>({
   lessons: chordLessons,
   remedy: suggestRerunWithSuccessorLists,
   loadQuestions: () => import('./questions.ts'),
+  beliefs: chordBeliefs,
+  builder: chordBuilderRules,
   panes: [createCodePane(ChordCodePane), createSidebarPane('State', ChordInspector), createInvariantsPane()],
   glossary: chordGlossary,
   tryIt: { examples: { disable: 'chord-join-50' } },

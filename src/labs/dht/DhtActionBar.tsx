@@ -8,7 +8,7 @@ import {
   choiceField,
   integerField,
 } from '../../ui/controls/actionFields.ts'
-import type { CommandEntry } from '../../ui/menus/actionEntries.ts'
+import type { ActionEntries, CommandEntry } from '../../ui/menus/actionEntries.ts'
 import { useNotation } from '../../ui/narration/useNotation.ts'
 import { ActionBar } from '../../ui/stage/ActionBar.tsx'
 import { crashRandomNodes } from './crashRandomNodes.ts'
@@ -45,6 +45,8 @@ interface DhtActionBarProps {
   hasStabilizationChoice?: boolean
   /** The lab's own entry in the More menu. */
   maintenance: CommandEntry
+  /** The entry that partitions or heals the network. */
+  partition?: ActionEntries
 }
 
 /** The action forms that every DHT lab offers while it has a live node: look up, join, read, write and crash. */
@@ -57,6 +59,7 @@ export function DhtActionBar({
   routingChoice,
   hasStabilizationChoice,
   maintenance,
+  partition,
 }: DhtActionBarProps) {
   const [lastStabilization, setLastStabilization] = useState<string>()
   const freeId = suggestFreeIdentifier(world, live, 2 ** bits)
@@ -171,6 +174,7 @@ export function DhtActionBar({
           ],
           onSubmit: ({ percent, seed }) => crashRandomNodes(Number(percent), Number(seed)),
         },
+        partition,
         maintenance,
       ]}
     />
@@ -191,5 +195,10 @@ export function suggestFreeIdentifier(world: World, live: readonly DhtId[], size
     if (gap > best.gap && inHalfOpenInterval(middle, id, next) && world.status(middle) === undefined)
       best = { gap, id: middle }
   })
-  return best.id
+  if (best.gap > 0) return best.id
+  // Crashed nodes occupy the middle of every gap.
+  const taken = new Set(live)
+  let free = 0
+  while (taken.has(free) && free < size - 1) free++
+  return free
 }

@@ -8,6 +8,8 @@ import { createChartSpace, createFigureSpace, isNarrowBox } from '../../scene/gr
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
+import { isOffered } from './controls/isOffered.ts'
+import { createAddFileAction } from './controls/newFile.ts'
 import { placeAddDatanodeButton, placeAddFileButton } from './layout/addButtons.ts'
 import { type HdfsFigureAtStep, type HdfsFigureToggle, layOutHdfsFigureAtStep } from './layout/hdfsFrameLayout.ts'
 import { layOutHdfsFigure } from './layout/hdfsLayout.ts'
@@ -44,16 +46,28 @@ function chooseDiagram(input: HdfsSceneInput, viewModel: HdfsViewModel) {
 /** Removes the lines and labels that the reasons for a block's replicas replace. A message in flight keeps its path. */
 function withClearCorridor(figure: HdfsFigureAtStep): HdfsFigureAtStep {
   const hops = figure.messages.every(({ small }) => small) ? [] : figure.hops
-  return { ...figure, hops, hopNumbers: [], links: [], timeoutMarks: [], captions: [], roles: new Map() }
+  return { ...figure, hops, hopNumbers: [], links: [], heartbeatLines: [], captions: [], roles: new Map() }
 }
+
+/** The belief card counts the seconds without a heartbeat. The figure then shows only the truth. */
+const withoutSilence = (viewModel: HdfsViewModel): HdfsViewModel => ({
+  ...viewModel,
+  datanodes: viewModel.datanodes.map((datanode) => ({ ...datanode, silent_s: 0 })),
+})
 
 /**
  * Lays out the namenode's metadata above the racks and their datanodes, or else chooses a diagram.
  *
  * @param followedBlock the block to shade while the user has selected no block.
  * @param hasLimitedMoves whether a task or a challenge decides what the user may do.
+ * @param hasBeliefCard whether the namenode's beliefs are shown beside the figure.
  */
-export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId, hasLimitedMoves = false) {
+export function buildHdfsScene(
+  input: HdfsSceneInput,
+  followedBlock?: BlockId,
+  hasLimitedMoves = false,
+  hasBeliefCard = false,
+) {
   const { frame, recording, config, box, textScale, toggles, chosen } = input
   // A key step that an author wrote for the end sums up the run.
   const viewModel = getViewModel(frame, config, !frame.next && input.keyStep?.isDerived === false)
@@ -68,11 +82,13 @@ export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId, h
     hasNamenode: toggles.namenode,
     hasClient: toggles.client,
     hasTableFooter: toggles.durability,
+    isBesideBeliefs: hasBeliefCard && !toggles.durability,
   })
   const slots = recording.complete
     ? getOrCompute(slotsOfRuns, recording, () => reserveBlockPositionsForRun(recording, config))
     : undefined
-  const shown = toggles.highlight ? viewModel : { ...viewModel, currentBlocks: [] }
+  const highlighted = toggles.highlight ? viewModel : { ...viewModel, currentBlocks: [] }
+  const shown = hasBeliefCard ? withoutSilence(highlighted) : highlighted
   const chosenBlock = blocks.find((id) => id === chosen)
   const figure = layOutHdfsFigureAtStep(frame, shown, layout, toggles, chosenBlock ?? followedBlock, slots)
   const showsReasons = chosenBlock !== undefined && toggles.reasons && !input.keyStep?.isQuestion
@@ -80,7 +96,11 @@ export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId, h
     ? layOutReplicaCallouts(layout, explainReplicasOfBlock(frame, viewModel, chosenBlock))
     : []
   const canAdd = input.canEdit && !hasLimitedMoves
-  const canAddFile = canAdd && toggles.client && config.input === undefined
+  const canAddFile =
+    canAdd &&
+    toggles.client &&
+    config.input === undefined &&
+    isOffered(createAddFileAction(frame, config), frame, config)
   return {
     kind: 'racks',
     space,
@@ -92,9 +112,10 @@ export function buildHdfsScene(input: HdfsSceneInput, followedBlock?: BlockId, h
     placement: toggles.placement ? summarizeFirstBlockPlacement(viewModel, recording) : undefined,
     ...(callouts.length > 0 ? withClearCorridor(figure) : figure),
     callouts,
+    frame,
     addFileButton: canAddFile ? placeAddFileButton(layout, figure.clientHost !== undefined) : undefined,
     addDatanodeButtons:
-      canAdd && toggles.racks
+      canAdd && toggles.racks && isOffered({ do: 'addWorker' }, frame, config)
         ? new Map(layout.racks.map(({ name, label }) => [name, placeAddDatanodeButton(label)]))
         : undefined,
   } as const

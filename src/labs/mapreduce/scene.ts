@@ -16,15 +16,18 @@ import { buildTaskScheduleChart } from './diagrams/taskScheduleChart.ts'
 import type { MarkedJobKey } from './layout/capsules.ts'
 import { type JobColumn, jobDataKindOf, listHiddenJobColumns } from './layout/columnWidths.ts'
 import { countLinesOfJobContent } from './layout/contentLines.ts'
+import { layOutHeartbeatRoutes } from './layout/heartbeatRoutes.ts'
 import { layOutJobFigureAtStep } from './layout/jobFrameLayout.ts'
 import { hasTooManyTasksForBoxes, layOutJobFigure } from './layout/jobLayout.ts'
 import { buildMachinesScene } from './machines/machinesScene.ts'
 import { findJobOnMaster, lastStepOfDisplayedJob } from './model/displayedJob.ts'
 import { currentJobFocus, currentJobPhase, type JobFocus, phaseOfMapStep } from './model/jobPhase.ts'
 import { buildJobViewModel, countJobTasks, type JobViewModel } from './model/jobViewModel.ts'
+import { findCrashedFormerWorker } from './model/mapTasks.ts'
 import { listHomesOfSplits } from './model/taskHosts.ts'
 import type { JobToggleName } from './model/toggles.ts'
 import { listMovableMapTasks, type MovableMapTasks } from './placing/movableTasks.ts'
+import { buildWorkerRowsScene } from './worker-rows/workerRowsScene.ts'
 
 type JobRecording = Recording<MapReduceState>
 type JobSceneInput = SceneInput<MapReduceState, MapReduceConfig, JobToggleName>
@@ -36,6 +39,8 @@ interface JobSceneExtras {
   readonly chosenFocus?: JobFocus | undefined
   /** Whether another scheduler, such as Mesos, chooses the workers. */
   readonly isPlacedByOthers?: boolean
+  /** Whether the card of beliefs is beside the figure. */
+  readonly hasBeliefCard?: boolean
   readonly canAddWorker?: boolean
   /** The map tasks that the user can drag. */
   readonly movable?: MovableMapTasks | undefined
@@ -84,10 +89,13 @@ const layOutColumnsAndRows = memoizeLast(
     focus: JobFocus,
     omitted: JobColumn | false,
     isEditable: boolean,
+    /** A text, so that equal lists give the same layout object. */
+    movedTaskList: string,
   ) => {
+    const movedTasks = movedTaskList === '' ? [] : movedTaskList.split(',').map(Number)
     const hidden = listHiddenJobColumns(toggles.mapOutput, toggles.reducers).concat(omitted || [])
     const options = { hasCombiner, hidden, isEditable, hasNodes: toggles.nodes, wantsAllPhases: toggles.allPhases }
-    return layOutJobFigure(box, textScale, { ...finished, maps, reducers, ...options }, focus)
+    return layOutJobFigure(box, textScale, { ...finished, maps, reducers, movedTasks, ...options }, focus)
   },
 )
 
@@ -118,6 +126,10 @@ function layOutDisplayedJob(
     focus,
     omitted,
     input.canBuild,
+    maps
+      .filter(findCrashedFormerWorker)
+      .map(({ index }) => index)
+      .join(),
   )
 }
 
@@ -170,11 +182,13 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
   const hasOverview = !schedule && Boolean(toggles.overview) && !toggles.shuffle && !isNarrowBox(box)
   const gestures = { canAddWorker: extras.canAddWorker, movableTasks: listMovableMapTasks(model, extras.movable) }
   // A followed word needs the columns.
-  const machines =
-    findViewOfJob(toggles) === 'workers' && !marked?.isNarrated ? buildMachinesScene(input, model, gestures) : undefined
+  const showsMachines = findViewOfJob(toggles) === 'workers' && !marked?.isNarrated
+  const rows =
+    showsMachines && (input.canBuild || extras.hasBeliefCard) ? buildWorkerRowsScene(input, model, gestures) : undefined
+  const machines = showsMachines && !rows ? buildMachinesScene(input, model, gestures) : undefined
   const phase = mapPhase ?? currentJobPhase(shown, last)
   const columns =
-    schedule || hasOverview || machines
+    schedule || hasOverview || showsMachines
       ? undefined
       : layOutJobFigureAtStep(
           frame,
@@ -195,14 +209,16 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
           },
         )
   return {
-    space: columns?.layout.space ?? machines?.space ?? createChartSpace(input),
+    space: columns?.layout.space ?? (rows ?? machines)?.space ?? createChartSpace(input),
     model,
     focus,
     columns,
     machines,
+    rows,
+    heartbeats: columns && extras.hasBeliefCard ? layOutHeartbeatRoutes(frame, columns) : undefined,
     schedule,
     hasOverview,
     isMoving: destination !== undefined,
-    isAboutKey: !machines && !schedule && marked !== undefined && (marked.isNarrated || Boolean(key)),
+    isAboutKey: !showsMachines && !schedule && marked !== undefined && (marked.isNarrated || Boolean(key)),
   }
 }

@@ -14,6 +14,7 @@ import { TextWithBlockColors } from '../hdfs/components/TextWithBlockColors.tsx'
 import { HdfsBlockPane } from '../hdfs/panes/HdfsBlockPane.tsx'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
+import { mapReduceBeliefs, mapReduceBuilderRules } from './builder/jobOrHdfs.ts'
 import { MapReduceStage } from './components/MapReduceStage.tsx'
 import { MapReduceParameterControls } from './controls/MapReduceParameterControls.tsx'
 import { listMapReduceToggles } from './controls/useMapReduceToggles.ts'
@@ -72,6 +73,8 @@ export const mapReduceViews = defineLabViews<MapReduceState, MapReduceConfig, Ma
   listToggles: listMapReduceToggles,
   Parameters: MapReduceParameterControls,
   loadQuestions: () => import('./questions.ts'),
+  beliefs: mapReduceBeliefs,
+  builder: mapReduceBuilderRules,
   panes: [
     createCodePane(JobCodePane),
     createSidebarPane('Master', JobStatePane, { label: 'Job', appliesTo: hasJob }),

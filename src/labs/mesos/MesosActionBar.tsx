@@ -1,4 +1,3 @@
-import { isNodeUp } from '../../engine/kernel/world.ts'
 import { namesOfItems } from '../../engine/text/collections.ts'
 import { hasStandbyMaster, isMesosLeaderUp, leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { MESOS_LIMITS } from '../../protocols/mesos/scenario/config.ts'
@@ -22,17 +21,17 @@ import { createCrashOrRecoverEntry } from '../../ui/stage/faultEntries.ts'
 import { findOfferAnsweredByDraft } from './answer/draft.ts'
 import { useUnsentOfferAnswer } from './answer/draftStore.ts'
 import { useOfferAnswerActions } from './answer/offerAnswerActions.tsx'
-import { createAddAgentAction, createAddFrameworkAction } from './model/additions.ts'
+import { canAddMesosFramework, createAddAgentAction, createAddFrameworkAction } from './model/additions.ts'
 import { findOffersAwaitingUser } from './model/openOffers.ts'
-import { findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
+import { acceptsMesosActions, findUserControlledFramework, getMesosAgentsAndFrameworks } from './model/participants.ts'
 import { useMesosRun } from './typedRun.ts'
 
 const AMOUNT_RANGE = [1, 1000] as const
-/** The form fields for a task's resources and duration. */
-const TASK_FIELDS: readonly ActionFormField[] = [
+/** The clock of the user's own cluster is fast, so a task must be longer there to be seen. */
+const DEFAULT_DURATIONS_s = { lesson: 5, ownCluster: 120 } as const
+const TASK_SIZE_FIELDS: readonly ActionFormField[] = [
   integerField('cpus', 'CPUs per task', AMOUNT_RANGE, 2),
   integerField('mem_gb', 'Memory per task (GB)', AMOUNT_RANGE, 4),
-  integerField('duration_s', 'Task duration (s)', [1, MESOS_LIMITS.seconds], 5),
 ]
 /** The maximum number of agents that the task form lists. A larger cluster gets a "Find an agent" form instead. */
 const MAX_LISTED_AGENTS = 8
@@ -62,7 +61,7 @@ export function MesosActionBar({ hasAddButtons }: MesosActionBarProps) {
     return <ActionBar primary={canContinue && { label, run: next, button: { weight: 'solid' } }} />
   }
   const { agents, frameworks } = getMesosAgentsAndFrameworks(world)
-  const live = frameworks.filter((name) => isNodeUp(world, name))
+  const live = frameworks.filter((name) => acceptsMesosActions(world, name))
   const names = namesOfItems(agents)
   // Whether an offer is waiting for the user's answer. The Place and Decline buttons then need the space, so the other
   // actions move into the overflow menu.
@@ -73,7 +72,13 @@ export function MesosActionBar({ hasAddButtons }: MesosActionBarProps) {
       fields: [
         choiceField('framework', 'Framework', live),
         integerField('count', 'Number of tasks', [1, 100], 1),
-        ...TASK_FIELDS,
+        ...TASK_SIZE_FIELDS,
+        integerField(
+          'duration_s',
+          'Task duration (s)',
+          [1, MESOS_LIMITS.seconds],
+          DEFAULT_DURATIONS_s[canBuild ? 'ownCluster' : 'lesson'],
+        ),
         ...preferredField(names),
       ],
       onSubmit: ({ framework, prefers, ...values }) =>
@@ -96,10 +101,11 @@ export function MesosActionBar({ hasAddButtons }: MesosActionBarProps) {
       actions={[createCrashOrRecoverEntry(world, mesosLeaderOf(world), 'the master'), !isAnswering && clusterActions]}
       more={[
         isAnswering && clusterActions,
-        hasAddButtons && {
-          label: 'Add a framework',
-          run: () => performAction(createAddFrameworkAction(world, canBuild)),
-        },
+        hasAddButtons &&
+          canAddMesosFramework(world) && {
+            label: 'Add a framework',
+            run: () => performAction(createAddFrameworkAction(world, canBuild)),
+          },
         isMesosLeaderUp(world) && { label: 'Allocate now', run: () => performAction({ do: 'allocate' }) },
       ]}
     />

@@ -5,6 +5,7 @@ import type { FinishedMesosRun } from '../../narration/mesos/story/tasks.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
 import { useLectureTask } from '../../store/presentedStop.ts'
 import { finishedRunOf } from '../../store/session/finishedRunOf.ts'
+import { useNodeOfCard } from '../../ui/beliefs/beliefContext.ts'
 import { TimeChart } from '../../ui/diagram/TimeChart.tsx'
 import { MessageMenu } from '../../ui/stage/MessageMenu.tsx'
 import { PartitionOutlines } from '../../ui/stage/overlays/PartitionOutlines.tsx'
@@ -68,7 +69,8 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
   // A task or a challenge is about its own cluster.
   const canAdd = canEdit && task === undefined && scenario.goal === undefined
   const canPlaceTasks = canEdit && ((task?.task ?? scenario).allowed?.some((move) => move.do === 'accept') ?? true)
-  const scene = useScene(stage, buildMesosScene, input, { finishedRun, draft, canPlaceTasks, canAdd })
+  const nodeOfCard = useNodeOfCard()
+  const scene = useScene(stage, buildMesosScene, input, { finishedRun, draft, canPlaceTasks, canAdd, nodeOfCard })
   const { space, box, layout, chart, map, agentNames } = scene
   const addButtons = stage.size && !stage.toggles.table ? scene.addButtons : undefined
   const menuOf = (node: string) => {

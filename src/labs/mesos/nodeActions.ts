@@ -1,4 +1,9 @@
-import { isNodeUp } from '../../engine/kernel/world.ts'
+import {
+  isMesosLeaderUp,
+  isRemovedByMesosLeader,
+  leadingMasterState,
+  mesosLeaderOf,
+} from '../../protocols/mesos/leader.ts'
 import type { FrameworkState } from '../../protocols/mesos/state.ts'
 import type { MesosWorld } from '../../protocols/mesos/world.ts'
 import type { MenuItem } from '../../ui/menus/ContextMenu.tsx'
@@ -6,6 +11,7 @@ import { buildNodeMenu, createActionMenuItem } from '../../ui/stage/nodeMenu.ts'
 import { showTaskPlacementList } from './answer/draftStore.ts'
 import { createAddTaskAction } from './model/additions.ts'
 import { findOffersOpenToUser } from './model/openOffers.ts'
+import { acceptsMesosActions } from './model/participants.ts'
 
 interface MesosNodeMenuOptions {
   readonly canBuild: boolean
@@ -19,11 +25,11 @@ const afterMenuCloses = (open: () => void) => () => void requestAnimationFrame((
 
 /** Returns the menu items that are currently available for a node. */
 export function getMesosNodeMenuItems(node: string, world: MesosWorld, options: MesosNodeMenuOptions): MenuItem[] {
-  const state = isNodeUp(world, node) ? world.state(node) : undefined
+  const state = acceptsMesosActions(world, node) ? world.state(node) : undefined
   const buttons = getMesosNodeButtons(node, world)
   const { onResize } = options
   if (state?.role === 'framework') return [...listFrameworkItems(node, state, world, options), ...buttons]
-  if (state?.role === 'master') return [ALLOCATE, ...buttons]
+  if (state?.role === 'master') return node === mesosLeaderOf(world) ? [ALLOCATE, ...buttons] : buttons
   if (state === undefined || onResize === undefined) return buttons
   const hint = 'Change this agent’s CPUs and memory'
   return [{ label: 'Resize', hint, isPrimary: true, run: afterMenuCloses(() => onResize()) }, ...buttons]
@@ -69,9 +75,12 @@ const ALLOCATE: MenuItem = createActionMenuItem(
  */
 export function getMesosNodeButtons(node: string, world: MesosWorld): MenuItem[] {
   const state = world.state(node)
-  if (state === undefined) return []
+  if (state === undefined || isRemovedByMesosLeader(world, node)) return []
+  const { agents, frameworks } = leadingMasterState(world)
+  // The master removes a node, so it must be up and know that node.
+  const canRemove = isMesosLeaderUp(world) && (agents[node] ?? frameworks[node]) !== undefined
   return buildNodeMenu(world, node, NODE_HINTS[state.role], (crash) => {
-    if (state.role === 'master') return [crash]
+    if (state.role === 'master' || !canRemove) return [crash]
     if (state.role === 'agent') {
       const hint = 'Remove this agent from the cluster; its tasks are lost'
       return [crash, createActionMenuItem('Remove', hint, { do: 'removeAgent', agent: node })]

@@ -1,4 +1,5 @@
 import { group } from 'd3-array'
+import type { Address } from '../../engine/kernel/role.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
 import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
@@ -18,11 +19,13 @@ import { findAgentCellAt } from './layout/agentGrid.ts'
 import { countHiddenAgentMessages, layOutMesosMessages, layOutOfferArrows } from './layout/capsules.ts'
 import { layOutDominantShareDiagram } from './layout/dominantShareDiagram.ts'
 import { layOutFrameworkTasks } from './layout/frameworkCards.ts'
+import { layOutAgentHeartbeats } from './layout/heartbeatRoutes.ts'
 import {
   type AgentShape,
   buildAgentContents,
   type FrameworkShape,
   findInputFileReader,
+  findTaskRunTimes,
   getAgentInputFiles,
   type MesosNodeAppearance,
 } from './layout/nodeShapes.ts'
@@ -56,6 +59,8 @@ interface MesosSceneExtras {
   readonly canPlaceTasks?: boolean
   /** Whether the user may add agents, frameworks and tasks. */
   readonly canAdd?: boolean
+  /** The master whose beliefs are beside the figure. */
+  readonly nodeOfCard?: Address | undefined
 }
 
 /** More outlines would hide the colors of the squares in a map. */
@@ -86,7 +91,7 @@ function buildTimeChart(input: MesosSceneInput, finishedRun: FinishedMesosRun | 
 
 /** Lays out the agents, the master, the frameworks, and the messages between them. */
 export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras = {}) {
-  const { finishedRun, maxAgents, draft, canPlaceTasks, canAdd } = extras
+  const { finishedRun, maxAgents, draft, canPlaceTasks, canAdd, nodeOfCard } = extras
   const { frame, recording, box, chosen, toggles } = input
   const nodes = getMesosAgentsAndFrameworks(frame)
   const listedAgents = nodes.agents.slice(0, maxAgents)
@@ -96,6 +101,8 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
   const layout = layOutMesosStage({ ...nodes, agents: listedAgents, tasksAtEnd }, input)
   const focus = getMesosStepFocus(frame, findKeyStepOfFrame(input), toggles.messages)
   const master = leadingMasterState(frame)
+  const hasLeaderCard = nodeOfCard === mesosLeaderOf(frame)
+  const showsShares = toggles.shares && !hasLeaderCard
   const agentNames = namesOfItems(listedAgents)
   const capacities = listedAgents.map(({ total }) => total)
   const identities = getAllFrameworkStyles(frame)
@@ -119,6 +126,7 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
   const rows = buildOfferTicketRows(frame, agentNames, offered, identities, layout, {
     highlightedAmounts: focus.amounts ?? [],
     showsVerdicts: toggles.tasks && !input.keyStep?.isQuestion,
+    showsUsage: !hasLeaderCard,
   })
 
   const answers = canPlaceTasks ? findOffersOpenToUser(frame) : []
@@ -160,6 +168,7 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
       ...appearanceOf(name),
       place,
       cells,
+      runTimes: input.canBuild ? findTaskRunTimes(frame, name, identities) : undefined,
       // An executor would not name the tasks that the user has just placed.
       executors: toggles.executors && placed.length === 0 ? executors : undefined,
       showsTasks: toggles.tasks,
@@ -192,10 +201,9 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
       box,
       density,
       lines,
-      share: now === undefined || !toggles.shares ? [] : [noun + now, now],
-      waiting:
-        toggles.tasks && !toggles.shares && lines.length === 0 ? summarizeWaitingTasks(frame, identity) : undefined,
-      hasShareChanged: toggles.shares && before !== undefined && before !== now,
+      share: now === undefined || !showsShares ? [] : [noun + now, now],
+      waiting: toggles.tasks && !showsShares && lines.length === 0 ? summarizeWaitingTasks(frame, identity) : undefined,
+      hasShareChanged: showsShares && before !== undefined && before !== now,
       holdsOffer: toggles.offers && getUnansweredOffers(frame, name).length > 0,
       draggableTasks: [...unplaced, ...Object.keys(places)],
     }
@@ -251,6 +259,7 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
           : 'standby',
     })),
     arrows,
+    heartbeats: nodeOfCard !== undefined || input.canBuild ? layOutAgentHeartbeats(frame, layout) : undefined,
     messages:
       showsCluster && toggles.messages
         ? layOutMesosMessages(frame, focus.messages, layout, taskCards, arrows, identities)

@@ -8,6 +8,8 @@ import { mesosNodesWithRole } from '../../protocols/mesos/world.ts'
 import { nodeWhereStepHappens } from '../../scene/timeline/laneFolding.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
+import { mesosBeliefs } from './beliefs/masterBeliefs.ts'
+import { mesosBuilderRules } from './builder/rules.ts'
 import { mesosGlossary } from './glossary.ts'
 import { mesosLegend } from './legend.tsx'
 import { mesosLessons } from './lessons.ts'
@@ -28,6 +30,8 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig, MesosActio
   lessons: mesosLessons,
 
   loadQuestions: () => import('./questions.ts'),
+  beliefs: mesosBeliefs,
+  builder: mesosBuilderRules,
   panes: [
     createCodePane(MesosCodePane),
     createSidebarPane('Answer', PlacementGoalPane, {

@@ -17,7 +17,9 @@ import { type DisplayedPutAndGet, displayedOperationsAt } from './model/displaye
 import { getInitiallyDisplayedKey, quorumParticipantsOf } from './model/participants.ts'
 import type { QuorumToggles } from './toggles.ts'
 
-type QuorumSceneInput = SceneInput<unknown, QuorumConfig, keyof QuorumToggles, QuorumAction>
+type QuorumSceneInput = SceneInput<unknown, QuorumConfig, keyof QuorumToggles, QuorumAction> & {
+  readonly hasBeliefCard?: boolean
+}
 
 export type QuorumScene = ReturnType<typeof buildQuorumScene>
 
@@ -85,8 +87,9 @@ export function buildQuorumScene(input: QuorumSceneInput) {
 
   // If possible, the space for an explanation or for the trees is reserved at every step, so that no node moves.
   const reservedLength = input.protocol && measureFinalExplanation(input.protocol, recording, recording.length, config)
-  // Written key steps already explain a wrong result, and a narrow box has no space to explain an outcome again.
-  const isExplained = keySteps?.every(({ isDerived }) => !isDerived) || (input.isOutcome && isNarrowBox(box))
+  // Written key steps and the belief card already explain a wrong result. A narrow box has no space to repeat an outcome.
+  const isExplained =
+    input.hasBeliefCard || keySteps?.every(({ isDerived }) => !isDerived) || (input.isOutcome && isNarrowBox(box))
   const hasExplanations = reservedLength !== undefined && toggles.captions && !isExplained
   const anomaly = hasExplanations && !shown.handoff ? consistencyAnomalyAt(recording, frame, shown) : undefined
 

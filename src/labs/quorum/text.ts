@@ -1,9 +1,11 @@
+import { formatQuorumSize } from '../../narration/quorum/phrases.ts'
 import type { QuorumConfig } from '../../protocols/quorum/config.ts'
 import {
   formatQuorumMessage,
   formatReplicaValue,
   type HandoffHint,
   type QuorumMessage,
+  type QuorumOperationState,
   type QuorumOperationStatus,
 } from '../../protocols/quorum/messages.ts'
 import { formatVectorClock, type ReplicaValue, type WriteVersion } from '../../protocols/quorum/versions.ts'
@@ -28,6 +30,12 @@ export function formatShortQuorumMessageLabel(
   if (message.kind === 'repair') return `${read === 'writeBack' ? 'write back' : 'repair'} ${text}`
   if (message.kind === 'write' && message.home !== undefined) return `${text} for ${truncateLabel(message.home, 8)}`
   return message.kind === 'handoff' ? `hint ${text}` : text
+}
+
+/** Names the replies that a request waits for, as in "W = 2 acknowledgments". */
+export function formatRequiredReplies(op: QuorumOperationState): string {
+  if (op.term !== undefined) return 'a reply from the leader'
+  return op.do === 'put' ? `W = ${formatQuorumSize(op, 'acknowledgment')}` : `R = ${formatQuorumSize(op, 'response')}`
 }
 
 export function formatPutStatus(status: QuorumOperationStatus): string {

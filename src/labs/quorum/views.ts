@@ -4,6 +4,8 @@ import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.t
 import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
+import { quorumBeliefs } from './beliefs/clientBeliefs.ts'
+import { quorumBuilderRules } from './builder/rules.ts'
 import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
 import { quorumLegend } from './legend.tsx'
@@ -36,6 +38,8 @@ export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig, QuorumA
   compareView: { Sliders: QuorumSizesPane, Parameters: QuorumParametersWithoutSizes },
   loadQuestions: () => import('./questions.ts'),
   formatViolation: formatQuorumViolationLabel,
+  beliefs: quorumBeliefs,
+  builder: quorumBuilderRules,
   panes: [
     createSidebarPane('Sizes', QuorumSizesPane),
     createCodePane(QuorumCodePane),

@@ -126,6 +126,8 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
     says: say`The ${namenode} ${changedValueInSentence(`marks ${formatTruncatedList(datanodes)} dead`)} after missed heartbeats`,
   }),
   datanodesChecked: () => explanation`The ${namenode} checks the heartbeats and detects no new failure`,
+  datanodeChecksStarted: () =>
+    explanation`The ${namenode} has received no heartbeat since its start, so it starts the timeout of every datanode`,
   datanodeChecksPaused: () =>
     explanation`The ${namenode} receives no heartbeats at all, so it stops checking the datanodes for now`,
   locationsForgotten: () =>

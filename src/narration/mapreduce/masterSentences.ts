@@ -164,6 +164,7 @@ export const jobMasterSentences: SentencesByFactKind<JobMasterFact> = {
     },
   ],
   pingsStopped: () => explanation`The ${master} stops pinging the workers, because the job is over`,
+  pingsContinued: () => explanation`The job is over, but the ${master} continues to check its workers`,
   workerHeartbeatReceived: ({ worker, hasLostAssignments }) => ({
     line: 'tick.ping',
     ...(!hasLostAssignments && explanation`The ${master} receives a heartbeat from worker ${nodeInSentence(worker)}`),

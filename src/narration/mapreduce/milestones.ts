@@ -64,6 +64,7 @@ export const mapReduceTimelineMarks: TimelineMarksByFactKind<JobFact> = {
   failedJobClosed: routineIfLate,
   workersPinged: routine,
   pingsStopped: routine,
+  pingsContinued: routine,
   pingAnswered: routine,
   taskReportIgnored: routine,
   duplicateAssignmentIgnored: routine,

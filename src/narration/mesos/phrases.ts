@@ -3,7 +3,7 @@ import type { Sentence } from '../../engine/record/stepNote.ts'
 import { formatTruncatedNameList } from '../../protocols/mesos/messages.ts'
 import { formatResourcesInWords, type Resources, sumResources } from '../../protocols/mesos/resources.ts'
 import type { AllocationModuleName } from '../../protocols/mesos/scenario/config.ts'
-import type { MesosTaskPlacement } from '../../protocols/mesos/state.ts'
+import { FIRST_MESOS_MASTER_NAME, type MesosTaskPlacement } from '../../protocols/mesos/state.ts'
 import { nodeInSentence, say } from '../sentence.ts'
 
 /** Returns a master's name as the subject of a sentence: "The master", or "Master 2" for the node `master 2`. */
@@ -11,6 +11,10 @@ export function masterAsSentenceSubject(address: Address): Sentence {
   const number = / (\d+)$/.exec(String(address))?.[1]
   return number === undefined ? say`The ${nodeInSentence(address)}` : say`Master ${number}`
 }
+
+/** Names a master in plain text: "the master", or "master 2". */
+export const formatMesosMaster = (name: Address): string =>
+  name === FIRST_MESOS_MASTER_NAME ? `the ${name}` : `${name}`
 
 /** Formats launches briefly enough to fit beside a line of pseudocode: "task 1 on S1, task 2 on S2", or "7 tasks". */
 export function formatTaskLaunches(launches: readonly MesosTaskPlacement[]): string {

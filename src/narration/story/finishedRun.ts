@@ -67,10 +67,6 @@ export const isBuildScenarioName = (name: string | undefined): boolean => name?.
 export const isBlankScenarioName = (name: string | undefined): boolean =>
   /^[a-z]+-new$/.test(name ?? '') || isBuildScenarioName(name)
 
-/** Whether the user has built the run action by action in "Build your own". */
-export const isBuiltByUser = ({ changes, scenario }: Pick<FinishedRun, 'changes' | 'scenario'>): boolean =>
-  changes.length > 0 && isBuildScenarioName(scenario.basedOn)
-
 const shortenedLessons = new WeakMap<Scenario, Scenario>()
 
 /** If a run omits the end of its lesson's script, so must the run that it is compared with. */

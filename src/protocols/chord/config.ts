@@ -145,7 +145,7 @@ export const chordConfigSchema = strictObjectSchema({
     'manual',
   ),
   autoRepair: optionalField(
-    'If true, the nodes with outdated pointers or fingers run maintenance after each join, leave, crash and recovery.',
+    'If true, the nodes with outdated pointers or fingers run maintenance after each join, leave, crash, recovery, partition and heal.',
     v.boolean(),
   ),
 })

@@ -37,6 +37,7 @@ import { createChordModelCheckSpec } from './modelCheckSpec.ts'
 import { withManualMaintenanceAwaited } from './node/awaitedMaintenance.ts'
 import { isMultiHopChordMessage, isPeriodicMaintenanceMessage } from './node/requests.ts'
 import { createChordNodeRole } from './node/role.ts'
+import { rejoinStrandedNodes } from './rejoinStrandedNodes.ts'
 import { chordSettingsOf, phasesOfMaintenanceRound } from './settings.ts'
 import { stabilizeAfterJoin } from './stabilizeAfterJoin.ts'
 import { emptyChordState, successorListOf } from './state.ts'
@@ -140,6 +141,7 @@ export const chordProtocol: LabProtocol<ChordState, ChordMessage, ChordTimer, Ch
     },
     *followUp(action, world, { config }) {
       yield* stabilizeAfterJoin(action, world, config)
+      yield* rejoinStrandedNodes(action, world, config)
       yield* repairRingAfterChange(action, world, config)
     },
     ...createDhtPreconditionChecks<ChordState>((n) => n.successor !== null, 'ring'),
@@ -163,7 +165,7 @@ function* instructions(
 ): Generator<KernelInstruction<ChordCommand>> {
   switch (action.do) {
     case 'join':
-      return yield* instructionsToStartDhtNode(action.node, { do: 'join', via: action.via }, world)
+      return yield* instructionsToStartDhtNode(action.node, { do: 'join', via: action.via }, world, action.via)
     case 'create':
       return yield* instructionsToStartDhtNode(action.node, { do: 'create' }, world)
     case 'stabilize':

@@ -39,6 +39,12 @@ export interface ChordSettings extends Pick<ChordConfig, 'bits' | 'replicas' | '
   readonly code: ActivePseudocodeMutations
 }
 
+/** The basic protocol of slides 13 to 28 needs no timeouts. A node has only one successor, so it has no other node to try. */
+export const chordRequestsHaveTimeouts = ({
+  variant,
+  successors,
+}: Pick<ChordConfig, 'variant' | 'successors'>): boolean => variant !== 'lecture' || successors > 1
+
 export function chordSettingsOf(
   scenario: Pick<ChordScenario, 'config' | 'network' | 'without' | 'instead'>,
 ): ChordSettings {
@@ -54,9 +60,7 @@ export function chordSettingsOf(
     fingerRule: config.fingerRule ?? 'beforeKey',
     firstFinger: config.firstFinger ?? 0,
     mode,
-    // The basic protocol of slides 13 to 28 needs no timeouts. A node has only one successor, so it has no other node
-    // to try.
-    waits: variant !== 'lecture' || successors > 1,
+    waits: chordRequestsHaveTimeouts(config),
     looksAtItself: variant === 'lecture',
     timeout_us: dhtRequestTimeoutFor(scenario.network.latency_ms),
     code: pseudocodeMutationsOf(scenario),

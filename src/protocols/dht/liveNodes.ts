@@ -41,14 +41,19 @@ export function dhtNodesWithStatus(world: World, status: 'up' | 'crashed'): DhtI
   return (world.addresses as readonly DhtId[]).filter((id) => world.status(id) === status)
 }
 
-/** Yields the instructions that make a node join or create an overlay. A crashed node recovers first. */
+/**
+ * Yields the instructions that make a node join or create an overlay. A crashed node recovers first.
+ *
+ * @param beside the node on whose side of a network partition a new node starts.
+ */
 export function* instructionsToStartDhtNode<const C>(
   node: DhtId,
   command: C,
   world: World,
+  beside?: DhtId,
 ): Generator<KernelInstruction<C>> {
   if (isNodeCrashed(world, node)) yield { do: 'recover', node }
-  yield createCommandInstruction(node, command)
+  yield { do: 'command', node, command, ...(beside !== undefined && world.networkPartition && { beside }) }
 }
 
 type GetOrPut = { do: 'get'; key: DhtId } | { do: 'put'; key: DhtId; value: string }

@@ -53,6 +53,7 @@ const PHRASES = {
     String.raw`(?<=join (?:\w+ )?through |(?:lookup|get|put) \w+ (?:= \S+ )?from )\d+`,
   ],
   key: [
+    String.raw`\bkeys ${NUMBER} to ${NUMBER}`,
     afterNoun('key'),
     String.raw`\b(?:lookup|get|put|next)\(\d+\)|\b(?:replicate|release|no route to) ${LIST}`,
     String.raw`(?<=\b(?:lookup|get|put) )\d+(?=$| from | = )`,

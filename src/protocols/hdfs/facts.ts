@@ -48,6 +48,7 @@ export type NamenodeFact = FactUnionFromTable<{
   datanodeMarkedAlive: { datanode: string; isMaintaining: boolean }
   datanodesMarkedDead: { datanodes: readonly string[]; missed: number; isMaintaining: boolean }
   datanodesChecked: FactWithoutFields
+  datanodeChecksStarted: FactWithoutFields
   datanodeChecksPaused: FactWithoutFields
   locationsForgotten: FactWithoutFields
   requestIgnoredInSafeMode: FactWithoutFields

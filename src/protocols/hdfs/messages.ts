@@ -107,6 +107,8 @@ type FileAndBlockMessage = UnionByKind<{
     stableName?: 'unpromptedHeartbeat'
     /** Set if the datanode omits the block report, because it stores part of a file with very many blocks. */
     skipsReport?: true
+    /** Set if the MapReduce job is over, so that the run need not wait for the heartbeat. */
+    isIdle?: true
     /** The current length and stamp (version number) of each block to which records were appended. */
     grown?: Readonly<Record<BlockId, { readonly bytes: number; readonly stamp: number }>>
   }

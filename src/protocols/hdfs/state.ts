@@ -21,7 +21,7 @@ export interface NamenodeState {
    */
   open: Record<string, HdfsFileBeingWritten>
   datanodes: Record<string, TrackedDatanode>
-  /** The namenode's clock, in units of `heartbeat_s`. It runs only while heartbeats arrive. */
+  /** The namenode's clock, in units of `heartbeat_s`. With a job, it runs only while heartbeats arrive. */
   tick: number
   ticking: boolean
   /** The number for the next block id. */

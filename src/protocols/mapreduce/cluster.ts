@@ -1,6 +1,7 @@
 import type { ByteString } from '../../engine/input/utf8.ts'
 import type { World } from '../../engine/kernel/world.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
+import { areSeparatedByPartition } from '../../engine/network/partition.ts'
 import { getOwnPropertyValue } from '../collections.ts'
 import { contentsOfFileData } from '../hdfs/fileData.ts'
 import type { BlockInfo, NamenodeState } from '../hdfs/state.ts'
@@ -42,6 +43,21 @@ export function mapReduceClusterOf(world: World<MapReduceState>): MapReduceClust
 export function isJobRunning({ master }: Pick<MapReduceCluster, 'master'>): boolean {
   return master.job?.phase === 'splitting' || master.job?.phase === 'running'
 }
+
+/** The master pings its workers from the moment at which it has created a job's tasks. */
+export const hasStartedPinging = ({ job }: MapReduceMasterState): boolean => job !== null && job.phase !== 'splitting'
+
+/** Whether a worker is running, and no network partition separates it from the master. */
+export const canReachMaster = (world: World<MapReduceState>, worker: string): boolean =>
+  isNodeUp(world, worker) && !areSeparatedByPartition(world.networkPartition, worker, MAPREDUCE_MASTER)
+
+/** Returns the workers that the master believes to be alive, although their heartbeats cannot arrive. */
+export const listSilentWorkers = (world: World<MapReduceState>, { workers }: MapReduceMasterState): string[] =>
+  Object.keys(workers).filter((name) => workers[name]?.alive && !canReachMaster(world, name))
+
+/** Whether the job is over, and the master has yet to mark a silent worker dead. */
+export const isIdleMasterAwaitingTimeout = (world: World<MapReduceState>, { master }: MapReduceCluster): boolean =>
+  master.idleTimer !== undefined && listSilentWorkers(world, master).length > 0
 
 /** Assembles a file from its blocks on the workers' disks. Returns undefined if a block has no replica. */
 export function readHdfsFileContent(

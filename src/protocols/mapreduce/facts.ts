@@ -69,6 +69,7 @@ export type JobMasterFact = FactUnionFromTable<{
 
   workersPinged: { count: number }
   pingsStopped: FactWithoutFields
+  pingsContinued: FactWithoutFields
   workerHeartbeatReceived: Worker & { hasLostAssignments: boolean }
   workerRegistered: Worker & { isNew: boolean }
   workerTimedOut: Worker & { missed: number }

@@ -24,6 +24,7 @@ export const mapReduceFieldLabels: FieldLabels = {
   slots: 'task slots',
   finishedJobs: 'finished jobs',
   isPinging: 'is pinging the workers',
+  idleTimer: 'timer for the pings after the job',
   writtenBytes: 'bytes written to HDFS',
   maps: 'map tasks',
   reduces: 'reducers',

@@ -163,7 +163,7 @@ function validateSizes(config: MapReduceConfig, document: Fields): ValidationErr
  * Checks the total bytes and blocks of the users' appends and writes, except for large files. In the worst case, each
  * append starts a new block.
  */
-function validateWriteSizes({ block_bytes }: MapReduceConfig, actions: readonly Fields[]): ValidationError[] {
+export function validateWriteSizes({ block_bytes }: MapReduceConfig, actions: readonly Fields[]): ValidationError[] {
   const writes = actions.filter(
     (action) => (action?.do === 'write' || action?.do === 'append') && !isLargeFileWrite(action),
   )

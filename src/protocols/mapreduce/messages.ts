@@ -37,7 +37,7 @@ type UntaggedJobMessage = UnionByKind<{
    * Master to worker: checks that the worker is alive, every `heartbeat_s` (MapReduce paper, section 3.3). Lists the
    * task attempts that should be running on the worker.
    */
-  ping: { attempts: readonly TaskAttemptId[] }
+  ping: { attempts: readonly TaskAttemptId[]; isIdle?: true }
   /**
    * The worker's reply to a ping. `unknown` lists the attempts from the ping whose assignment the worker never
    * received. `versions` gives, for each reducer on the worker, the number of the last `outputs` message that it has
@@ -45,6 +45,8 @@ type UntaggedJobMessage = UnionByKind<{
    */
   pong: {
     epoch: number
+    /** Set on a ping and its replies if the job is over. */
+    isIdle?: true
     unknown: readonly TaskAttemptId[]
     versions: readonly {
       readonly attempt: TaskAttemptId
@@ -57,7 +59,7 @@ type UntaggedJobMessage = UnionByKind<{
   register: { epoch: number; hardware?: WorkerHardware }
   /**
    * The reply to `register`. If `forget` is true, the master had marked the worker dead, so the worker must discard its
-   * tasks. If `pings` is true, a job is running, so the worker should expect pings.
+   * tasks. If `pings` is true, the worker should expect pings.
    */
   registered: { epoch: number; forget: boolean; pings: boolean }
   /** Master to worker: assigns a task. This is step (2) in figure 1 of the MapReduce paper. */
@@ -113,6 +115,8 @@ export type MapReduceTimer = JobTimer | HdfsTimer
 type JobTimer = UnionByKind<{
   /** The master's periodic timer, at which it pings the workers. */
   tick: FactWithoutFields
+  /** Replaces `tick` after the job. */
+  idleTick: FactWithoutFields
   /** A request about the job, sent by the client or the master, has timed out. */
   noAnswer: FactWithoutFields
   /** A map task has emitted its pairs. The timer `worked` fires immediately afterward. */
@@ -141,7 +145,7 @@ export type MapReduceCommand =
   /** To a datanode: start sending heartbeats. To the namenode: start monitoring them. */
   | { readonly do: 'beat' }
   /** To a datanode: send one heartbeat, which is due although no ping has arrived. */
-  | { readonly do: 'heartbeat' }
+  | { readonly do: 'heartbeat'; readonly isIdle?: true }
 
 /** A user's HDFS request, given to the client or a worker. */
 export type HdfsUserCommand =

@@ -20,6 +20,7 @@ const TIMINGS: Partial<Record<MapReduceTimer['kind'], TimerCategory>> = {
   mapped: 'never',
   worked: 'work',
   tick: 'watch',
+  idleTick: 'never',
   datanodeTick: 'watch',
   silence: 'never',
 }
@@ -93,6 +94,7 @@ function canonicalMaster(m: MapReduceMasterState, { patience, speculative }: Map
   return {
     ...m,
     ...(m.finishedJobs === undefined ? {} : { finishedJobs: [] }),
+    idleTimer: 0,
     workers,
     job: {
       ...job,

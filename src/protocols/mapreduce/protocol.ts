@@ -22,7 +22,7 @@ import { errorIfTooManyBlocksForBrowser } from '../hdfs/validateLargeFiles.ts'
 import { addWorkerInstructions } from './addWorker.ts'
 import { plannedJobsOf } from './chain/jobs.ts'
 import { createJobChainMasterRole, createJobChainWorkerRole } from './chain/roles.ts'
-import { isJobRunning, mapReduceClusterOf } from './cluster.ts'
+import { isIdleMasterAwaitingTimeout, isJobRunning, mapReduceClusterOf } from './cluster.ts'
 import type { MapReduceScenario } from './config.ts'
 import { type MapReduceAction, workerConfigsOf } from './config.ts'
 import { jobInputFiles } from './data/inputFiles.ts'
@@ -147,9 +147,10 @@ export const mapReduceProtocol: MapReduceProtocol = {
       // A run can end while background messages, such as regular heartbeats, are in flight. The first heartbeat after a
       // recovery (`isBack`) is not a background message, because the namenode must receive it.
       isBackground: (message) =>
-        message.kind === 'heartbeat' &&
-        (message.blocks !== undefined || message.skipsReport === true) &&
-        message.isBack !== true,
+        'isIdle' in message ||
+        (message.kind === 'heartbeat' &&
+          (message.blocks !== undefined || message.skipsReport === true) &&
+          message.isBack !== true),
     }
   },
   initialNodes: (scenario) => mapReduceInitialNodes(scenario.config, scenario.files),
@@ -194,7 +195,8 @@ export const mapReduceProtocol: MapReduceProtocol = {
     hasUnfinishedWork: (world) => {
       const cluster = mapReduceClusterOf(world)
       return (
-        (isNodeUp(world, MAPREDUCE_MASTER) && isJobRunning(cluster)) || shouldWaitForBlockMaintenance(world, cluster)
+        (isNodeUp(world, MAPREDUCE_MASTER) && (isJobRunning(cluster) || isIdleMasterAwaitingTimeout(world, cluster))) ||
+        shouldWaitForBlockMaintenance(world, cluster)
       )
     },
     afterEvent: dueHeartbeatCommands,

@@ -140,6 +140,8 @@ export interface MapReduceMasterState {
   finishedJobs?: MapReduceJob[]
   /** Whether the timer for the next pings is set. Used only in a chain, where that timer continues from job to job. */
   isPinging?: boolean
+  /** The timer for the next pings after a job has ended. */
+  idleTimer?: TimerId
 }
 
 /** The master's record of a worker. */

@@ -22,6 +22,7 @@ import {
 export const mesosAgentRole: MesosRole<AgentState> = {
   onCommand(a, command, ctx) {
     if (command.do === 'start') beginSession(a, ctx)
+    if (command.do === 'followLeader') followNewLeader(a, command.master, command.epoch, ctx)
     if (command.do === 'finish') finishTask(a, findTaskRunningOnAgent(a, command), ctx)
   },
 

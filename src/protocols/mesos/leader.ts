@@ -1,5 +1,6 @@
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../engine/network/partition.ts'
+import { isFrameworkRemoved } from './master/allocationState.ts'
 import { FIRST_MESOS_MASTER_NAME, MAX_MASTER_EPOCH, type MesosMasterState } from './state.ts'
 import type { MesosWorld } from './world.ts'
 
@@ -29,6 +30,12 @@ export const isMesosLeaderUp = (world: MesosWorld): boolean => isNodeUp(world, m
 /** Returns the state of the leading master, which holds the allocation state of the cluster. */
 export function leadingMasterState(world: MesosWorld): MesosMasterState {
   return world.state(mesosLeaderOf(world)) as MesosMasterState
+}
+
+/** Returns whether the master has removed an agent or a framework, which runs on until it is told to stop. */
+export function isRemovedByMesosLeader(world: MesosWorld, name: string): boolean {
+  const master = leadingMasterState(world)
+  return master.registry.agents[name]?.state === 'removed' || isFrameworkRemoved(master, name)
 }
 
 /** Returns whether a live standby master can take over when the leader fails. */

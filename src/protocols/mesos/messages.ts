@@ -170,6 +170,8 @@ export type MesosCommand = TaggedUnion<
   {
     /** Starts the node. If `agent` or `framework` is given, the node is created from that description. */
     start: { agent?: AgentSpec; framework?: FrameworkSpec; report_us?: Microseconds }
+    /** Tells an agent or a framework which master leads now. */
+    followLeader: { master: string; epoch: number }
     // Commands for the master
     allocate: FactWithoutFields
     setWeight: { role: string; weight: number }

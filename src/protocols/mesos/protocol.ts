@@ -7,6 +7,7 @@ import { pseudocodeMutationsOf } from '../../engine/scenario/codeMutations.ts'
 import type { OwnAction } from '../../engine/scenario/scenario.ts'
 import { descendingBy } from '../../engine/text/collections.ts'
 import { mesosAgentRole } from './agentRole.ts'
+import { announceLeaderToAddedNodes } from './announceLeader.ts'
 import type { MesosFact, MesosRole } from './facts.ts'
 import { mesosFieldLabels } from './fieldLabels.ts'
 import { createFrameworkRole } from './framework/role.ts'
@@ -98,7 +99,7 @@ export const mesosProtocol: MesosProtocol = {
       createMesosNodes(scenario).map(([address]) => createCommandInstruction(String(address), { do: 'start' })),
     checkPreconditions: checkMesosPreconditions,
   },
-  progress: { hasUnfinishedWork: mesosHasPendingWork },
+  progress: { hasUnfinishedWork: mesosHasPendingWork, afterEvent: announceLeaderToAddedNodes },
   checking: { monitors: createMesosInvariantMonitors, modelCheckSpec: mesosModelCheckSpec },
   display: { fieldLabels: mesosFieldLabels },
   tableFields: ['tasks', 'started'],

@@ -144,7 +144,9 @@ export const currentStoryHeadline = (opened: LoadedRun): Sentence | undefined =>
 export function currentConclusion(opened: LoadedRun): Sentence | undefined {
   const { recording, cursor, frame } = opened
   const isAtEnd = recording.complete && cursor === recording.length && cursor > 0
-  return isAtEnd && frame.revealsFuture && !isEmbedded ? currentStoryHeadline(opened) : undefined
+  return isAtEnd && frame.revealsFuture && !isEmbedded && !isOwnSystem(opened)
+    ? currentStoryHeadline(opened)
+    : undefined
 }
 
 /**

@@ -41,6 +41,8 @@ function listTogglesAroundQuestion(opened: LoadedRun): SceneInput['togglesAround
   return getOrCompute(togglesOfStops, stop, () => stop.beats.map(({ show = {} }) => show))
 }
 
+const NO_KEY_STEPS: readonly KeyStepWithStepNumber[] = []
+
 const sceneKeySteps = new WeakMap<readonly KeyStepWithStepNumber[], readonly SceneKeyStep[]>()
 
 /** Returns the part of a `SceneInput` that comes from the run and the player. */
@@ -48,9 +50,11 @@ export function describeRunForScene<State, Config, Action extends ScenarioAction
   opened: LoadedRun<State, Config, Action>,
   player: PlayerPosition & AnimationTarget,
   task?: LectureKeyStep,
+  isPlayedByClock = false,
 ) {
   const { frame, scenario, recording } = opened
-  const all = keyStepsOfRun(opened)
+  // The clock has no key steps, and choosing them would delay every gesture.
+  const all = isPlayedByClock ? NO_KEY_STEPS : keyStepsOfRun(opened)
   const keySteps = getOrCompute(sceneKeySteps, all, () => all.map(withoutWording))
   const displayed = findOpenQuestion(opened) ?? findDisplayedKeyStep(opened, player)
   const isAtEnd = hasRunEnded(opened, player.targetStep)
@@ -65,7 +69,7 @@ export function describeRunForScene<State, Config, Action extends ScenarioAction
     keyStep: displayed && keySteps[all.indexOf(displayed)],
     togglesAroundQuestion: listTogglesAroundQuestion(opened),
     taskSubjects: task && (task.subjects ?? {}),
-    isAnimating: player.targetKeyStep !== undefined,
+    isAnimating: player.targetKeyStep !== undefined || (isPlayedByClock && !isAtEnd),
     isAtEnd,
     isOutcome: isAtEnd && currentConclusion(opened) !== undefined,
   }

@@ -1,5 +1,4 @@
 import type { LoadedRun } from '../session/openRun.ts'
-import { isOwnSystem } from '../session/ownSystem.ts'
 import { findMessageDeliveredOrLostAtStep } from './keyStepDisplay.ts'
 import { keyStepsOfRun } from './keySteps.ts'
 import { selectMainMoves, selectMovesOfStep } from './mainMoves.ts'
@@ -11,8 +10,6 @@ import { getEarliestStepToRewindTo, listStepsVisitedInKeyStepMode, type Stepping
 const STEP_PHASE_ms = 370
 /** The longest duration of all moves from one key step to the next, at speed 1. */
 const BETWEEN_KEY_STEPS_ms = 1800
-/** In "Build your own", a whole action must play within 1.5 s, including its recording. */
-const OWN_ACTION_ms = 1200
 
 /** Returns the step that the figure draws at `step`. A key step can show its message just before the arrival. */
 export function findDrawnStep(opened: LoadedRun, step: number, mode: SteppingMode): number {
@@ -43,8 +40,7 @@ export function planMovesToKeyStep(opened: LoadedRun, keyStep: number, mode: Ste
   const { recording } = opened
   const [from, to] = [findDrawnStep(opened, opened.cursor, mode), findDrawnStep(opened, keyStep, mode)]
   const moves = selectMainMoves(recording, from, to)
-  const total_ms = isOwnSystem(opened) ? OWN_ACTION_ms : BETWEEN_KEY_STEPS_ms
-  const schedule = scheduleMoves(recording, moves, { from, to, maxMove_ms: total_ms / moves.length })
+  const schedule = scheduleMoves(recording, moves, { from, to, maxMove_ms: BETWEEN_KEY_STEPS_ms / moves.length })
   // The key step's own frame decides where its messages come to rest.
   return schedule.map((move) => (move.step === to ? { ...move, cursor: keyStep } : move))
 }

@@ -1,3 +1,5 @@
+import { startClockAt } from '../clock/clock.ts'
+import { useClock } from '../clock/clockState.ts'
 import { isEmbedded, isEmbeddedWithAllMessages } from '../embedded.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { isOwnSystem } from '../session/ownSystem.ts'
@@ -14,7 +16,7 @@ function defaultSteppingMode(opened: LoadedRun): SteppingMode {
   const { scenario, source, length } = opened
   // A built-in scenario without key steps of its own opens in All messages mode. Such a scenario is a challenge, a
   // blank scenario or a quiz, in which the user must act.
-  if (!hasKeySteps(opened) || isOwnSystem(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
+  if (isOwnSystem(opened) || !hasKeySteps(opened) || (source.builtIn !== undefined && !scenario.beats)) return 'events'
   return length > KEY_STEPS_MODE_THRESHOLD_STEPS ||
     scenario.own_lesson !== undefined ||
     scenariosThatOpenInKeyStepsMode.has(builtInScenarioNameOf(opened))
@@ -35,7 +37,7 @@ export function steppingModeIfLinkOmitsIt(opened: LoadedRun): SteppingMode {
  */
 export function steppingModeToWriteInLink(opened: LoadedRun): SteppingMode | undefined {
   const { steppingMode } = usePlayer.getState()
-  return isEmbedded || !hasKeySteps(opened) || steppingMode === steppingModeIfLinkOmitsIt(opened)
+  return isEmbedded || steppingMode === steppingModeIfLinkOmitsIt(opened) || !hasKeySteps(opened)
     ? undefined
     : steppingMode
 }
@@ -67,6 +69,12 @@ export function applySteppingModeFromLink(named: SteppingMode | undefined): void
   if (linked === undefined || isEmbedded) return
   const pace = named ?? steppingModeIfLinkOmitsIt(linked)
   switchSteppingMode(pace)
+  // A link to the middle of a run must keep showing its frame.
+  const isInside = linked.cursor > 0 && (linked.isRecording || linked.cursor < linked.length)
+  if (isOwnSystem(linked))
+    return named !== undefined && isInside
+      ? useClock.setState({ isStepping: true })
+      : startClockAt(linked.cursor, isInside)
   if (named !== undefined || !linked.isRecording) return
   const isUntouched = ({ recording, cursor }: LoadedRun) =>
     recording === linked.recording && cursor === linked.cursor && usePlayer.getState().steppingMode === pace
@@ -100,11 +108,11 @@ export const whenRunIsFullyRecorded = (then: (opened: LoadedRun) => void): Promi
 
 /**
  * Selects the default stepping mode for the run that was just opened. In Key steps mode, also moves to the first key
- * step. "Build your own" opens at its end.
+ * step. "Build your own" starts its clock.
  */
 export function showRunInDefaultSteppingMode(): Promise<void> {
   const opened = getRunOfMainSession()
   if (opened !== undefined && !isEmbedded) switchSteppingMode(defaultSteppingMode(opened))
-  if (isOwnSystem(opened)) return whenRunIsFullyRecorded(({ length }) => mainSession.getState().goTo(length))
+  if (isOwnSystem(opened)) startClockAt(0)
   return goToFirstKeyStepWhenReady()
 }

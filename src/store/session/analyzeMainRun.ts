@@ -11,13 +11,14 @@ import { askedMeasureOf } from './askedQuestion.ts'
 import { analysisOf, conclusionOf, outcomeReportOf, storeAnalysis, untestedRunOf } from './conclusionOf.ts'
 import { finishedRunOf } from './finishedRunOf.ts'
 import type { LoadedRun } from './openRun.ts'
+import { isOwnSystem } from './ownSystem.ts'
 import { getRunOfMainSession, mainSession } from './session.ts'
 
 const isFinished = ({ recording, isRecording }: LoadedRun): boolean => recording.complete && !isRecording
 
 /** Whether the last headline is a conclusion whose causes are not known yet. */
 function awaitsCauses(opened: LoadedRun): boolean {
-  if (!isFinished(opened) || isEmbeddedWithAllMessages || analysisOf(opened)) return false
+  if (!isFinished(opened) || isEmbeddedWithAllMessages || isOwnSystem(opened) || analysisOf(opened)) return false
   const conclusion = keyStepsOfRun(opened).at(-1)?.isDerived ? conclusionOf(opened) : undefined
   return conclusion !== undefined && !conclusion.awaitsUser && conclusion.kind !== 'userCodeFailed'
 }

@@ -1,5 +1,7 @@
-import { Recorder } from '../../engine/record/recorder.ts'
+import { areEqualAsJson } from '../../engine/record/difference.ts'
+import { Recorder, type RecordingBranchPoint } from '../../engine/record/recorder.ts'
 import type { Recording } from '../../engine/record/recording.ts'
+import { ScenarioRun } from '../../engine/run/run.ts'
 import {
   actionsBeforeStep,
   markScenarioChangedAtStep,
@@ -67,6 +69,27 @@ export function actionsForNewBranch(parent: Scenario, intervention: ScenarioActi
   return [...actionsBeforeStep(parent, intervention.at_step ?? 0, begun), intervention]
 }
 
+function startsAlike(
+  protocol: AnyProtocol,
+  scenario: Scenario,
+  { recording, cursor }: RecordingBranchPoint<unknown>,
+): boolean {
+  const run = new ScenarioRun(protocol, scenario)
+  const { kernel } = run
+  const hasReached = (step: number) => {
+    run.toEnd(step)
+    const { addresses, now_us } = recording.frame(step)
+    return areEqualAsJson([kernel.steps, kernel.now_us, kernel.addresses], [step, now_us, addresses])
+  }
+  const start = recording.frame(0)
+  return (
+    areEqualAsJson(scenario.config, recording.config) &&
+    hasReached(0) &&
+    start.addresses.every((node) => areEqualAsJson(kernel.state(node), start.state(node))) &&
+    hasReached(cursor)
+  )
+}
+
 /**
  * The alternative runs of one scenario. Each user action in the middle of a run creates a branch, and all branches are
  * kept. A branch is fully defined by its scenario and is recorded when it is first shown.
@@ -84,6 +107,17 @@ export class BranchTree {
     this.#protocol = protocol
     this.branches = branches
     this.#recorders = recorders
+  }
+
+  /**
+   * Returns a tree with only one run, which reuses the first steps of another run's recording if both start alike. A
+   * later action can change the start of a run, such as the nodes that exist.
+   */
+  static continuing(protocol: AnyProtocol, scenario: Scenario, past: RecordingBranchPoint<unknown>): BranchTree {
+    const tree = BranchTree.of(protocol, scenario)
+    if (startsAlike(protocol, scenario, past))
+      tree.#recorders.set(tree.branch(0), new Recorder(protocol, scenario, past))
+    return tree
   }
 
   /** Creates a tree that contains only the original run. */

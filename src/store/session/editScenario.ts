@@ -2,13 +2,20 @@ import { formatErrorSentences, type ValidationError } from '../../engine/scenari
 import type { Scenario, ScenarioAction } from '../../engine/scenario/scenario.ts'
 import { distinctItems } from '../../engine/text/collections.ts'
 import { describeAllowedChallengeActions } from '../../narration/challengeMoves.ts'
+import { producesSameRun } from '../../narration/story/editDescription.ts'
+import { findLastSettledStep } from '../../scene/builder/builderSentence.ts'
+import { startClockAt } from '../clock/clock.ts'
+import { useClock } from '../clock/clockState.ts'
 import { NOTICE_UNTIL_PAGE_CHANGES, showErrorNotice } from '../notices.ts'
 import { hasKeySteps } from '../player/keySteps.ts'
 import { isSteppingByKeySteps, stopPlayback } from '../player/player.ts'
-import { goToFirstKeyStepWhenReady } from '../player/steppingMode.ts'
+import { goToFirstKeyStepWhenReady, whenRunMeetsCondition } from '../player/steppingMode.ts'
 import { mainView } from '../view.ts'
+import { builtRunOf } from './builtRunOf.ts'
 import { keepMomentAfterEdit } from './keepMoment.ts'
 import type { LoadedRun, SessionSnapshot } from './openRun.ts'
+import { isOwnSystem } from './ownSystem.ts'
+import { withoutTimesBetweenSteps } from './placeGesture.ts'
 import { showRemovedActionsNotice } from './removedActions.ts'
 import { mainSession } from './session.ts'
 import { applyScenarioEdit } from './userEdits.ts'
@@ -68,19 +75,38 @@ export function editScenario<Config, Action extends ScenarioAction = ScenarioAct
   }
   if (editTarget === undefined) stopPlayback()
   const builtIn = opened?.source.builtIn
-  const edited = (old: Scenario) => asEdited(old, change(old as Scenario<Config, Action>), builtIn)
-  const keepsMoment = mainView.getState().isChangingSettings && !editTarget && cursor === undefined
-  const restarts = !keepsMoment && !editTarget && !cursor && isSteppingByKeySteps() && opened && hasKeySteps(opened)
+  const isBuilding = !editTarget && isOwnSystem(opened)
+  const edited = (old: Scenario) => {
+    const changed = asEdited(old, change(old as Scenario<Config, Action>), builtIn)
+    return isBuilding && !producesSameRun(changed, old) ? withoutTimesBetweenSteps(changed) : changed
+  }
+  const choosesStep = !editTarget && !isBuilding
+  const keepsMoment = mainView.getState().isChangingSettings && choosesStep && cursor === undefined
+  const restarts = !keepsMoment && choosesStep && !cursor && isSteppingByKeySteps() && opened && hasKeySteps(opened)
   const errors = editTarget
     ? editRedirected(editTarget, edited)
     : mainSession.getState().edit(edited, restarts ? 0 : cursor, parameterName)
   if (restarts && errors.length === 0) void goToFirstKeyStepWhenReady(opened)
   if (keepsMoment && opened && errors.length === 0) keepMomentAfterEdit(opened)
+  if (isBuilding && opened && cursor === undefined && errors.length === 0) replayAfterEdit(opened)
   if (errors.length === 0) return
   showErrorNotice(
     `This value for ${parameterName} is not valid in this scenario`,
     distinctItems(formatErrorSentences(errors)),
     { ...NOTICE_UNTIL_PAGE_CHANGES, clearsOnStep: true },
+  )
+}
+
+/** After a change of settings, the clock shows the latest work again. */
+function replayAfterEdit(before: LoadedRun): void {
+  void whenRunMeetsCondition(
+    ({ tree, isRecording }) => tree !== before.tree && !isRecording,
+    (edited) => {
+      if (producesSameRun(edited.scenario, before.scenario) || !isOwnSystem(edited)) return
+      // A user who has gone back to earlier work does not skip it.
+      const lastStep = before.cursor < before.length ? edited.cursor : edited.length
+      startClockAt(findLastSettledStep(builtRunOf(edited), lastStep), useClock.getState().isPaused)
+    },
   )
 }
 

@@ -7,8 +7,8 @@ import { performAction } from './performAction.ts'
  * succeeded.
  */
 export function performNetworkPartition(all: readonly Address[], side = ''): boolean {
-  const chosen = side === '' ? [] : side.split(',')
-  const rest = all.filter((name) => !chosen.includes(String(name)))
+  const names = new Set(side.split(','))
+  const [chosen, rest] = [all.filter((id) => names.has(String(id))), all.filter((id) => !names.has(String(id)))]
   if (chosen.length > 0 && rest.length > 0) return performAction({ do: 'partition', groups: [rest, chosen] })
   const lines = [chosen.length === 0 ? 'Choose at least one node.' : 'Leave at least one node unselected.']
   showErrorNotice('A network partition needs nodes on both sides', lines)

@@ -1,10 +1,9 @@
 import { isMessageAction } from '../../engine/run/commonActions.ts'
 import { formatErrorSentences } from '../../engine/scenario/createExpectedGotError.ts'
 import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
+import { getMomentOnClock } from '../clock/clock.ts'
 import { NOTICE_UNTIL_STEP_CHANGES, showErrorNotice } from '../notices.ts'
-import { isAtOrNearEnd } from '../player/ownSystemPlayback.ts'
-import { drawnStepAt, jumpToStep, stopPlayback, usePlayer } from '../player/player.ts'
-import { whenRunIsFullyRecorded } from '../player/steppingMode.ts'
+import { drawnStepAt, stopPlayback, usePlayer } from '../player/player.ts'
 import { useCurrentLectureStopStore } from '../presentedStop.ts'
 import { isOwnSystem } from './ownSystem.ts'
 import { measureSeenScript } from './seenScript.ts'
@@ -22,15 +21,7 @@ export function performAction(
   steps = 1,
   context: readonly string[] = [],
 ): boolean {
-  const before = getRunOfMainSession()
-  // In "Build your own", the previous action finishes first, unless the user has stopped it halfway.
-  if (before && isOwnSystem(before) && isAtOrNearEnd(before, usePlayer.getState().targetKeyStep)) {
-    if (before.isRecording) {
-      performWhenRecorded(() => performAction(action, steps, context))
-      return true
-    }
-    jumpToStep(before.length)
-  }
+  const moment = getMomentOnClock()
   stopPlayback()
   const shown = getRunOfMainSession()
   if (shown === undefined) return false
@@ -41,23 +32,11 @@ export function performAction(
   // In a lecture, the rest of the script would surprise the class. A task is checked with the script's later requests.
   const { topic, task } = useCurrentLectureStopStore.getState()
   const scriptLength = topic !== undefined && task === undefined ? measureSeenScript({ ...shown, cursor }) : undefined
-  const errors = mainSession.getState().act(action, steps, { step: cursor, scriptLength })
+  const errors = mainSession.getState().act(action, steps, moment ?? { step: cursor, scriptLength })
   if (errors.length === 0) return true
   const lines = [...context, ...formatErrorSentences(errors)]
   showErrorNotice('This action is not possible at this step', lines, NOTICE_UNTIL_STEP_CHANGES)
   return false
-}
-
-/** The action is dropped if the user undoes a change or opens another run in the meantime. */
-function performWhenRecorded(perform: () => void): void {
-  const { position, entries } = mainSession.getState().undoHistory
-  const lastChange = entries[position - 1]?.change
-  const isSameSystem = () => {
-    const now = mainSession.getState().undoHistory
-    return now.entries.slice(0, now.position).some(({ change }) => change === lastChange)
-  }
-  // The timer lets the session append the wait for a consequence first.
-  void whenRunIsFullyRecorded(() => setTimeout(() => isSameSystem() && perform()))
 }
 
 /** Applies the actions and plays the steps that follow them, because the user wants to see the effect. */

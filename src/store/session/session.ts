@@ -19,6 +19,8 @@ import { mainView } from '../view.ts'
 import { type BranchDefinition, type BranchId, BranchTree } from './branchTree.ts'
 import { appendContinuation } from './continueRun.ts'
 import type { LoadedRun, RunWithoutCursor, ScenarioSource, SessionSnapshot } from './openRun.ts'
+import { isOwnSystem } from './ownSystem.ts'
+import { restoreUndoHistory } from './ownSystemHistory.ts'
 import { recordRunIncrementally } from './recordInSlices.ts'
 import { showRemovedActionsNotice } from './removedActions.ts'
 import {
@@ -26,11 +28,18 @@ import {
   entryToRedo,
   entryToUndo,
   pushUndoEntry,
+  replaceCurrentSnapshot,
   snapshotsInUndoHistory,
   type UndoEntry,
   type UndoHistory,
 } from './undoHistory.ts'
-import { applyScenarioEdit, applyUserActions, type SessionChangeResult, toSessionSnapshot } from './userEdits.ts'
+import {
+  type ActionPlacement,
+  applyScenarioEdit,
+  applyUserActions,
+  type SessionChangeResult,
+  toSessionSnapshot,
+} from './userEdits.ts'
 
 /** To save memory, the undo history discards a recording with more steps than this. Undo then records the run again. */
 const MAX_KEPT_STEPS = 5_000
@@ -43,7 +52,7 @@ export interface BranchAndStepToOpen {
 }
 
 /** The step after which a user action applies, if it is not the current step, and the part of the script that runs. */
-interface ActionFork extends Pick<BranchDefinition, 'scriptLength'> {
+interface ActionFork extends ActionPlacement {
   readonly step: number
 }
 
@@ -207,20 +216,19 @@ export const createSessionStore = (initial?: LoadedRun) =>
     }
 
     /** Shows a snapshot from the undo history, and moves the history to `position`. */
-    function showFromHistory(snapshot: SessionSnapshot, position: number): void {
-      show(snapshot, { ...get().undoHistory, position }).catch(showSimulationError)
+    function showFromHistory(snapshot: SessionSnapshot, position: number, continues = false): void {
+      const onRecorded = continues && isOwnSystem(snapshot) ? continueUntilConsequence : undefined
+      show(snapshot, { ...get().undoHistory, position }, { onRecorded }).catch(showSimulationError)
     }
 
     /** Lets the run go on until the consequence of the user's action shows. One Undo removes both. */
     function continueUntilConsequence(): void {
       const { opened, undoHistory } = get()
-      const entry = entryToUndo(undoHistory)
-      const after = opened && appendContinuation(opened)
-      if (after === undefined || entry === undefined) return
-      const earlier = { ...undoHistory, position: undoHistory.position - 1 }
+      const after = opened && entryToUndo(undoHistory) && appendContinuation(opened)
+      if (after === undefined) return
       // A user who pressed End during the recording wants the end of the continued run.
       const cursor = requestedStep === Number.POSITIVE_INFINITY ? requestedStep : after.cursor
-      show({ ...after, cursor }, pushUndoEntry(earlier, { ...entry, after })).catch(showSimulationError)
+      show({ ...after, cursor }, replaceCurrentSnapshot(undoHistory, after)).catch(showSimulationError)
     }
 
     /** Applies a user's action or edit to the open run, shows the result, and adds it to the undo history. */
@@ -266,13 +274,15 @@ export const createSessionStore = (initial?: LoadedRun) =>
         }
         const tree = given ?? BranchTree.of(protocol, scenario)
         const branch = wantedBranch < tree.branches.length ? wantedBranch : 0
-        await show({ source, protocol, scenario, tree, branch, cursor }, EMPTY_UNDO_HISTORY)
+        const snapshot = { source, protocol, scenario, tree, branch, cursor }
+        await show(snapshot, restoreUndoHistory(snapshot))
       },
 
       edit(change, cursor, what = 'the scenario') {
         // By default, show the step that the user last asked for. It may be later than the current step, if an earlier
         // edit shortened the run.
-        return commitChange((opened) => applyScenarioEdit(opened, change, cursor ?? requestedStep), what)
+        const apply = (opened: LoadedRun) => applyScenarioEdit(opened, change, cursor ?? requestedStep)
+        return commitChange(apply, what, isOwnSystem(get().opened))
       },
 
       goTo(step) {
@@ -291,7 +301,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
         const actions = 'do' in action ? [action] : action
         const apply = (opened: LoadedRun) => {
           const run = fork ? { ...opened, cursor: fork.step, frame: frameOf(opened.recording, fork.step) } : opened
-          return applyUserActions(run, actions, steps, fork?.scriptLength)
+          return applyUserActions(run, actions, steps, fork)
         }
         return commitChange(apply, actions, true)
       },
@@ -309,14 +319,14 @@ export const createSessionStore = (initial?: LoadedRun) =>
       undo() {
         const { undoHistory } = get()
         const entry = entryToUndo(undoHistory)
-        if (entry) showFromHistory(entry.before, undoHistory.position - 1)
+        if (entry) showFromHistory(entry.before, undoHistory.position - 1, true)
         return entry
       },
 
       redo() {
         const { undoHistory } = get()
         const entry = entryToRedo(undoHistory)
-        if (entry) showFromHistory(entry.after, undoHistory.position + 1)
+        if (entry) showFromHistory(entry.after, undoHistory.position + 1, true)
         return entry
       },
 
@@ -336,7 +346,7 @@ export const createSessionStore = (initial?: LoadedRun) =>
       cancelRecording() {
         cancel?.()
         const { opened } = get()
-        if (opened !== undefined) set({ opened: { ...opened, isRecording: false } })
+        if (opened !== undefined) set({ opened: { ...opened, length: opened.recording.length, isRecording: false } })
       },
 
       resumeRecording() {

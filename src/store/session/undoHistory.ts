@@ -54,6 +54,14 @@ export function pushUndoEntry(history: UndoHistory, entry: UndoEntry): UndoHisto
   return { entries: list, position: list.length }
 }
 
+/** Returns the history in which Undo and Redo lead back to `snapshot` instead of the current state. */
+export const replaceCurrentSnapshot = ({ entries, position }: UndoHistory, snapshot: SessionSnapshot): UndoHistory => ({
+  position,
+  entries: entries.map((entry, i) =>
+    i === position - 1 ? { ...entry, after: snapshot } : i === position ? { ...entry, before: snapshot } : entry,
+  ),
+})
+
 /** Returns the state before the first entry, followed by the state after each entry. */
 export function snapshotsInUndoHistory({ entries }: UndoHistory): readonly SessionSnapshot[] {
   const [first] = entries

@@ -1,3 +1,4 @@
+import type { Microseconds } from '../../engine/kernel/time.ts'
 import type { MessageRecord } from '../../engine/record/step.ts'
 import { isAction, isMessageAction, messageNameOfAction } from '../../engine/run/commonActions.ts'
 import { remapUserActionsByEventName, withEventNames } from '../../engine/run/realignActions.ts'
@@ -30,8 +31,9 @@ import { isTaskReplayed } from '../presentedStop.ts'
 import { validateChallengeActions } from './allowedMoves.ts'
 import { actionsForNewBranch, BranchTree } from './branchTree.ts'
 import { firstStepChangedByUser } from './firstStepChangedByUser.ts'
-import { builtInScenarioNameOf, type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
+import { type LoadedRun, lastStepCausedByAction, type SessionSnapshot } from './openRun.ts'
 import { isOwnSystem } from './ownSystem.ts'
+import { placeGesture } from './placeGesture.ts'
 import { findRemovedActionsOfUser, type RemovedActionsKind } from './removedActions.ts'
 
 /**
@@ -88,6 +90,13 @@ export type SessionChangeResult =
     }
   | ValidationFailure
 
+export interface ActionPlacement {
+  /** See `BranchDefinition`. */
+  readonly scriptLength?: number | undefined
+  /** The time that the clock of "Build your own" shows. By default, the time of the current step. */
+  readonly time_us?: Microseconds
+}
+
 /**
  * Applies the user's actions after the current step. This normally creates a new branch. At the end of a branch or of
  * the user's own scenario, the actions are appended instead. "Build your own" has no branches at all.
@@ -95,13 +104,12 @@ export type SessionChangeResult =
  * @param actions applied in order. Each waits until the previous action and the events that it caused have finished.
  * A list of only crashes, such as those of a rack, happens at one moment.
  * @param steps the number of steps that the first action takes. The last of these steps is shown.
- * @param scriptLength see `BranchDefinition`.
  */
 export function applyUserActions(
   opened: LoadedRun,
   actions: readonly ScenarioAction[],
   steps: number,
-  scriptLength?: number,
+  { scriptLength, time_us = opened.frame.now_us }: ActionPlacement = {},
 ): SessionChangeResult {
   const { protocol, frame, cursor } = opened
   const [first, ...others] = actions
@@ -112,7 +120,7 @@ export function applyUserActions(
       { ...opened, cursor: firstStep, frame: opened.recording.frame(firstStep) },
       actions,
       steps,
-      scriptLength,
+      { scriptLength },
     )
   const refused = validateChallengeActions(opened, actions)
   if (refused.length > 0) return { ok: false, errors: refused }
@@ -125,12 +133,14 @@ export function applyUserActions(
   const areSimultaneous = actions.every((action) => action.do === 'crash')
   if (isAtEndOfScenario(opened) || isOwnSystem(opened)) {
     if (preconditionErrors.length > 0) return { ok: false, errors: preconditionErrors }
+    if (isOwnSystem(opened)) return addGesture(opened, actions, steps, time_us)
     const added = actions.map((action, i) => (i === 0 || areSimultaneous ? scheduleAtEnd(action, opened) : action))
-    const later = isOwnSystem(opened) ? findLaterActionsOfUser(opened) : new Map<number, ScenarioAction>()
-    const append = (old: Scenario) => ({ ...old, actions: [...old.actions.filter((_, i) => !later.has(i)), ...added] })
-    const result = applyScenarioEdit(opened, append, cursor + steps, cursor + 1)
-    const removesWork = [...later.values()].some((action) => action.do !== 'advance')
-    return result.ok && removesWork ? { ...result, removedActions: 'later' } : result
+    return applyScenarioEdit(
+      opened,
+      (old) => ({ ...old, actions: [...old.actions, ...added] }),
+      cursor + steps,
+      cursor + 1,
+    )
   }
   const extendsBranch = isAtEndOfBranch(opened)
   const { scenario } = opened.tree.branch(opened.branch)
@@ -152,15 +162,20 @@ export function applyUserActions(
   return others.length === 0 ? { ok: true, next } : appendToBranch(next, others, areSimultaneous)
 }
 
-/**
- * Returns the user's actions that start after the cursor, by their index. They were chosen for a system that a new action
- * changes, so they may no longer make sense.
- */
-function findLaterActionsOfUser(opened: LoadedRun): Map<number, ScenarioAction> {
-  const { recording, cursor, scenario } = opened
-  const scriptLength = getCachedBuiltInScenario(builtInScenarioNameOf(opened))?.actions.length ?? 0
-  const startsLater = (index: number) => (recording.steps.find(({ action }) => action === index)?.index ?? 0) > cursor
-  return new Map([...scenario.actions.entries()].filter(([index]) => index >= scriptLength && startsLater(index)))
+function addGesture(
+  opened: LoadedRun,
+  actions: readonly ScenarioAction[],
+  steps: number,
+  time_us: Microseconds,
+): SessionChangeResult {
+  const { protocol, recording, cursor } = opened
+  const { keptCount, added, removesGestures, lastStep } = placeGesture(opened, actions, steps, time_us)
+  const append = (old: Scenario) => ({ ...old, actions: [...old.actions.slice(0, keptCount), ...added] })
+  const result = applyScenarioEdit(opened, append, lastStep, cursor + 1)
+  if (!result.ok) return result
+  // The earlier steps are not recorded again, so the figure never shows an earlier moment in between.
+  const next = { ...result.next, tree: BranchTree.continuing(protocol, result.next.scenario, { recording, cursor }) }
+  return { ok: true, next, ...(removesGestures && { removedActions: 'later' }) }
 }
 
 /** Comparator that sorts messages in flight into the order in which they will arrive. */

@@ -4,6 +4,7 @@ import { useNotices } from '../../store/notices.ts'
 import { performAction } from '../../store/session/performAction.ts'
 import { useAreActionsInWhatIfList } from '../../store/whatIfSlots.ts'
 import { BREAKPOINTS } from '../breakpoints.ts'
+import { ClockHold } from '../hooks/ClockHold.tsx'
 import { useMediaQuery } from '../hooks/useMediaQuery.ts'
 import { Popup } from '../menus/Popup.tsx'
 import styles from './ActionForm.module.css'
@@ -115,6 +116,7 @@ export function ActionForm({ label, fields, submitLabel = () => label, onSubmit,
         if (document.activeElement !== document.body) event.preventDefault()
       }}
     >
+      <ClockHold />
       <form className={styles.form} onSubmit={submit} onInput={handleInput} aria-label={label}>
         {fields.map((field) =>
           field.kind === 'set' ? (

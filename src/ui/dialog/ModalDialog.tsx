@@ -1,5 +1,6 @@
 import { X } from 'lucide-react'
 import { type MouseEvent, type ReactNode, useId, useLayoutEffect, useRef } from 'react'
+import { holdClock } from '../../store/clock/clockState.ts'
 import { Button } from '../controls/Button.tsx'
 import styles from './ModalDialog.module.css'
 
@@ -25,6 +26,7 @@ export function ModalDialog({
   const pressedOnBackdrop = useRef(false)
   const titleId = useId()
 
+  useLayoutEffect(holdClock, [])
   useLayoutEffect(() => {
     const element = dialog.current
     const previouslyFocused = document.activeElement

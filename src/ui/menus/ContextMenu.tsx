@@ -2,6 +2,7 @@ import { DropdownMenu } from 'radix-ui'
 import { type ComponentProps, useState } from 'react'
 import type { UnvalidatedAction } from '../../engine/scenario/scenario.ts'
 import type { Point } from '../../scene/graphics/geometry.ts'
+import { ClockHold } from '../hooks/ClockHold.tsx'
 import styles from './ContextMenu.module.css'
 
 /**
@@ -26,10 +27,13 @@ export interface MenuItem {
 export const isCrashMenuItem = ({ action }: MenuItem): boolean => String(action?.do).startsWith('crash')
 
 /** The box that holds the items of a dropdown menu. Use it inside a `DropdownMenu.Root`. */
-export function MenuContent(props: ComponentProps<typeof DropdownMenu.Content>) {
+export function MenuContent({ children, ...props }: ComponentProps<typeof DropdownMenu.Content>) {
   return (
     <DropdownMenu.Portal>
-      <DropdownMenu.Content className={styles.menu} align="start" sideOffset={6} collisionPadding={8} {...props} />
+      <DropdownMenu.Content className={styles.menu} align="start" sideOffset={6} collisionPadding={8} {...props}>
+        <ClockHold />
+        {children}
+      </DropdownMenu.Content>
     </DropdownMenu.Portal>
   )
 }

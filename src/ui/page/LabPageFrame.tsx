@@ -5,8 +5,15 @@ import styles from './LabPageFrame.module.css'
 import { TopicLink } from './TopicLink.tsx'
 import { useIsChangingSettings } from './useScreenToggles.ts'
 
+interface LabPageTopic {
+  readonly title: string
+  readonly path: string
+  /** Replaces the topic line, if the page is one of several tabs. */
+  readonly tabs?: ReactNode
+}
+
 /** The course topic that the open lab page belongs to. */
-export const LabPageTopicContext = createContext<{ title: string; path: string } | undefined>(undefined)
+export const LabPageTopicContext = createContext<LabPageTopic | undefined>(undefined)
 
 interface LabPageFrameProps extends ComponentProps<'div'> {
   /** The page's heading. It follows the topic in the topic line. */
@@ -50,9 +57,10 @@ export function LabPageFrame(props: LabPageFrameProps) {
     <div className={`${styles.frame} ${className ?? ''}`} data-projected {...rest}>
       <div className={styles.story} data-page-story>
         <div className={styles.narration}>
+          {topic?.tabs}
           {topicLine ?? (
-            <div className={isPresenting ? 'visually-hidden' : styles.topic}>
-              {studiedTopic === undefined && <>{topic && <TopicLink {...topic} />} · </>}
+            <div className={isPresenting || topic?.tabs ? 'visually-hidden' : styles.topic}>
+              {studiedTopic === undefined && !topic?.tabs && <>{topic && <TopicLink {...topic} />} · </>}
               <h1>{studiedTopic ?? title}</h1>
               {studiedTopic === undefined && subtitle && ` · ${subtitle}`}
             </div>

@@ -1,5 +1,7 @@
 import { type MouseEvent, type RefObject, useEffect, useRef } from 'react'
 import type { MessageId } from '../../engine/kernel/instruction.ts'
+import type { Microseconds } from '../../engine/kernel/time.ts'
+import type { MessageRecord } from '../../engine/record/step.ts'
 import { clamp, createCrossMarkSvgPath, easeInOut, ORIGIN_POINT, type Point } from '../../scene/graphics/geometry.ts'
 import {
   MESSAGE_LABEL_DIMENSIONS,
@@ -9,7 +11,10 @@ import {
 } from '../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath, travelPathToSvg } from '../../scene/graphics/travelPath.ts'
 import type { StepAnimation } from '../../store/player/stepAnimation.ts'
+import { getRunOfMainSession, useSession } from '../../store/session/session.ts'
 import { useView } from '../../store/view.ts'
+import { usePrefersReducedMotion } from '../hooks/usePrefersReducedMotion.ts'
+import { useSimulatedTime } from '../hooks/useSimulatedTime.ts'
 import { useAnimatedNumber, useStepAnimation } from '../hooks/useStepAnimation.ts'
 import { LabeledBox } from '../marks/LabeledBox.tsx'
 import { FeatureSlot } from '../slots.tsx'
@@ -198,7 +203,17 @@ function useMessagePosition(
   group: RefObject<SVGGElement | null>,
   draw: (t: number) => void,
 ): void {
+  const recording = useSession(({ opened }) => opened?.recording)
   useAnimatedNumber((animation) => positionOf(id, rest, animation), draw)
+  const isMotionReduced = usePrefersReducedMotion()
+  const drawn = useRef<number>(undefined)
+  useSimulatedTime((now_us, isOnClock) => {
+    const progress = isOnClock && !isMotionReduced ? progressOnClock(recording?.message(id), now_us) : undefined
+    if (progress !== undefined || drawn.current !== undefined)
+      draw(progress === undefined ? rest : passThroughRest(rest, progress))
+    group.current?.toggleAttribute('data-delivered', progress === 1)
+    drawn.current = progress
+  })
   useStepAnimation(({ phase, move }) => {
     group.current?.toggleAttribute('data-unsent', phase === 'changing' && move?.departing.has(id) === true)
     group.current?.toggleAttribute('data-arriving', move?.arriving.has(id) === true)
@@ -211,7 +226,18 @@ function positionOf(id: MessageId, rest: number, { phase, progress, move }: Step
   if (phase === 'changing') return start
   const t = easeInOut(progress)
   if (end - start < 1) return start + (end - start) * t
-  // A whole journey passes the resting position after half of the time, which keeps the labels on one path apart.
+  return passThroughRest(rest, t)
+}
+
+/** A whole journey passes the resting position after half of the time, which keeps the labels on one path apart. */
+function passThroughRest(rest: number, t: number): number {
   const middle = clamp(rest, 0.15, 0.85)
   return (middle * t) / (middle * t + (1 - middle) * (1 - t))
+}
+
+/** Returns undefined for a message that does not travel: it is lost, or the figure shows it after its arrival. */
+function progressOnClock(record: MessageRecord | undefined, now_us: Microseconds): number | undefined {
+  const { cursor = 0 } = getRunOfMainSession() ?? {}
+  if (record?.dueAt_us === undefined || record.endStep <= cursor) return undefined
+  return clamp((now_us - record.sentAt_us) / Math.max(1, record.dueAt_us - record.sentAt_us), 0, 1)
 }

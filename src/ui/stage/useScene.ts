@@ -1,6 +1,7 @@
 import { useEffect, useEffectEvent, useMemo } from 'react'
 import { SceneCache } from '../../scene/SceneCache.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
+import { isOnClock, useClock } from '../../store/clock/clockState.ts'
 import { useTargetKeyStep } from '../../store/player/atCursor.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { whenAnimationEnds } from '../../store/player/stepAnimation.ts'
@@ -30,7 +31,8 @@ export function useScene<Input extends Pick<SceneInput, 'recording'>, Extras ext
   const isSmall = !isRecording && length <= MAX_STEPS && recording.addressesAt(length).length <= MAX_NODES
   // biome-ignore lint/correctness/useExhaustiveDependencies: an equal input can have a recording that has grown
   const cache = useMemo(() => new SceneCache(isSmall ? MAX_SCENES : 1), [recording, length, isSmall]) // oxlint-disable-line react-hooks/exhaustive-deps
-  const isAtRest = useTargetKeyStep() === undefined
+  const isPlayedByClock = useClock(isOnClock)
+  const isAtRest = useTargetKeyStep() === undefined && !isPlayedByClock
   const prepare = useEffectEvent((run: UpcomingRun) =>
     cache.get(build, { ...input, ...predictSceneInput(run, stage) }, ...extras),
   )

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { ScenarioAction } from '../../engine/scenario/scenario.ts'
 import type { SceneInput } from '../../scene/sceneInput.ts'
+import { isOnClock, useClock } from '../../store/clock/clockState.ts'
 import { useAnimationTarget } from '../../store/player/atCursor.ts'
 import {
   applyViewTogglesOfKeyStep,
@@ -32,10 +33,11 @@ export function useSceneInput<State, Config, Toggle extends string, Action exten
   const target = useAnimationTarget()
   const task = useLectureTask()
   const permissions = usePermissions()
+  const isPlayedByClock = useClock(isOnClock)
   return useMemo(() => {
-    const run = describeRunForScene(opened, { steppingMode, ...target }, task)
+    const run = describeRunForScene(opened, { steppingMode, ...target }, task, isPlayedByClock)
     return { ...run, ...area, ...permissions, frame, chosen, selected, toggles }
-  }, [opened, steppingMode, target, task, area, permissions, frame, chosen, selected, toggles])
+  }, [opened, steppingMode, target, task, isPlayedByClock, area, permissions, frame, chosen, selected, toggles])
 }
 
 /** Returns the parts of the input that depend on the step. A wrong guess only wastes a prepared scene. */

@@ -48,6 +48,9 @@ export const chord = {
   checkPredecessorItem: menuItem(/^Check predecessor/),
   lookupBySuccessorsItem: (scope: Scope, key: number) =>
     menuItem(new RegExp(`^Look up key ${key} with successors`))(scope),
+  partitionItem: menuItem(/^Partition from the rest/),
+  healItem: menuItem(/^Heal the network/),
+  twoJoinsSentence: /You added node 12, then added node 52\.\s*Nodes 12 and 52 have joined/,
   ringTrack: (scope: Scope) => scope.locator('[data-ring-track]'),
   ghostNode: (scope: Scope, id: number) => scope.locator(`[data-ghost-node="${id}"]`),
   draggedRoute: (scope: Scope) => scope.locator('[data-dragged-key] [data-hop]'),

@@ -54,8 +54,11 @@ export const job = {
   placeTask: (scope: Scope, task: number) => button(`Place map task ${task}`)(scope),
   addWorker: button('Add a worker'),
   remoteReadConclusion: (task: number, worker: string) =>
-    new RegExp(`Map task ${task} reads over the network\\. Worker\\s*${worker}`),
-  idleWorkerConclusion: (worker: string) => `The new worker ${worker} is idle`,
+    new RegExp(`You placed map task ${task} on worker\\s*${worker}\\s*, for a remote read`),
+  idleWorkerConclusion: (worker: string) => new RegExp(`The new worker\\s*${worker}\\s*got no task`),
+  attempt: (scope: Scope, id: string) => scope.locator(`[data-attempt="${id}"]`),
+  crashSelectedNode: (scope: Scope) => scope.getByRole('button', { name: 'Crash', exact: true }),
+  rerunConclusion: /Map task 0 ran again/,
   sameChoicePreview: 'would have chosen the same worker',
   submit: button('Run the job'),
   showResult: button('Show the result'),
@@ -123,6 +126,7 @@ export const jobEditor = {
 }
 
 export const hdfs = {
+  blockTab: (scope: Scope) => scope.locator('[data-tab="Block"]'),
   blockPane: byRole('region', 'Block'),
   rebalance: button('Rebalance'),
   addFile: button('Add a file'),
@@ -131,8 +135,9 @@ export const hdfs = {
   replicaReasons: (scope: Scope) => scope.locator('[data-replica-reason]'),
   selectionAction: (scope: Scope, name: string) =>
     scope.locator('[data-selection-actions]').getByRole('button', { name }),
-  sentenceAfterAddingW7: 'No existing block moves to the new datanode w7',
-  sentenceAfterCrashOfRack2: /After the crash of rack r2, HDFS re-creates/,
+  sentenceDuringWrite: /writes notes\.txt\. The namenode/,
+  sentenceAfterAddingW7: /Datanode w7 stores no replica yet/,
+  sentenceAfterCrashOfRack2: /You crashed rack r2\..*Re-replication made/,
 }
 
 export const result = {

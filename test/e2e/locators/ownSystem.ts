@@ -14,5 +14,12 @@ export const ownSystem = {
   runLesson: button('Run the lesson'),
   nextLesson: (scope: Scope) => scope.locator('[data-next-topic]'),
   askQuestion: button('Ask a question about this'),
+  tabs: byRole('navigation', /^Tabs of /),
+  buildTab: (scope: Scope) => button('Build your own')(ownSystem.tabs(scope)),
+  liveTab: (scope: Scope) => button('Live system')(ownSystem.tabs(scope)),
+  notices: byRole('region', 'Notices'),
+  settledClock: (scope: Scope) => scope.locator('[data-clock=settled]'),
+  ringNode: (scope: Scope, id: number) => scope.locator(`[data-node="${id}"]`).first(),
+  adjustedTimeout: 'sets the timeout to 12 s instead of 9 s',
   play: button('Play with it'),
 }

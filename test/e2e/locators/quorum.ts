@@ -60,8 +60,10 @@ export const quorum = {
   unavoidableOverlapSentence: 'overlap in N1. No choice avoids an overlap',
   avoidableOverlapSentence: 'Another choice avoids the overlap',
   staleReadSentence: 'returns the old value v1',
-  successfulWriteSentence: 'The write of v2 succeeds',
-  sentenceAfterCrashOfN1: 'After the crash of replica N1',
+  successfulWriteSentence: 'The write of v2 succeeded',
+  truthAfterCrashOfN1: 'Really: N1 has crashed',
+  wrongBelief: (page: Page) => page.locator('[data-beliefs] [data-wrong]'),
+  sentenceAfterCrashOfN1: 'You crashed replica N1. The clients can reach only N2 and N3',
 }
 
 export const showSizes = (page: Page) => showPanel(page, 'State', 'Sizes')

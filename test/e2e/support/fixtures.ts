@@ -194,7 +194,10 @@ export async function showPanel(page: Page, panel: SidePanelToggle | 'Messages',
 }
 
 /** Shows the pane with the state and the messages in flight. */
-export const showState = (page: Page) => showPanel(page, 'State', 'State')
+export async function showState(page: Page) {
+  // A MapReduce job and HDFS have their own names for this tab.
+  for (const tab of ['Block', 'Master', 'State'] as const) await showPanel(page, 'State', tab)
+}
 
 /** Checks an invariant's row. If the Invariants pane is closed, it opens for a moment. */
 export async function expectInvariant(page: Page, name: string, holds: boolean) {

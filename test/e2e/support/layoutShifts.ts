@@ -70,7 +70,8 @@ export async function findLayoutShifts({ steps, smallest }: { steps: number; sma
       else add(full, element)
     }
     for (const element of main.querySelectorAll(`${HEADINGS}, ${FRAMES}`)) {
-      if (!isVisible(element) || element.closest('[data-node]')) continue
+      // The card of beliefs stays, but its rows come and go with the beliefs.
+      if (!isVisible(element) || element.closest('[data-node], [data-beliefs] table')) continue
       add(`${element.tagName} “${element.getAttribute('aria-label') ?? ownTextOf(element)}”`, element)
     }
     const narration = main.querySelector('[data-testid="narration"]')

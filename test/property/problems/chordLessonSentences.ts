@@ -177,6 +177,8 @@ function listMeanings({ scenario, start, before, now, end }: LessonMoment): Reco
     'Node # crashes': (node) => actor === node && !state(node).alive,
     'The ring stays connected, because the successor list of node # also holds nodes @': (node, ...others) =>
       isSame(state(node).successors, [crashed, ...others]),
+    'Node # still believes that node # is its successor': (node, dead) =>
+      dead === crashed && !state(dead).alive && state(node).successor === dead,
     'Node # gets no reply from node #, so it asks node #': (node, dead, next) =>
       actor === node && dead === crashed && now.event?.from === next && state(node, start).successor === dead,
     'Node # concatenates its successor, node #, with that node’s list': (node, next) =>

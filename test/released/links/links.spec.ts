@@ -4,7 +4,7 @@ import { LABS } from '../../../src/labs/registry.ts'
 import { findCourseTopic } from '../../../src/labs/topics.ts'
 
 import { common } from '../../e2e/locators/common.ts'
-import { expect, showPanel, test, waitUntilReady } from '../../e2e/support/fixtures.ts'
+import { expect, showState, test, waitUntilReady } from '../../e2e/support/fixtures.ts'
 import { expectNarration, modelOf } from '../../e2e/support/model.ts'
 import { publicText } from '../../support/scenarios.ts'
 
@@ -70,7 +70,7 @@ test('links of the first release open the same state', async ({ page }) => {
       await expect(page.locator('main[data-recording=true]')).toHaveCount(0)
       // At the end of a run, a conclusion replaces the last step's sentence, whose values are then in the State panel.
       const isConcluded = (await page.locator('[data-conclusion]').count()) > 0
-      if (isConcluded) await showPanel(page, 'State')
+      if (isConcluded) await showState(page)
       const shown = async () => {
         if (narration !== undefined && !isConcluded) return common.narration(page).innerText()
         const fields = await main.locator('input').evaluateAll((all) => all.map((item) => item.value))

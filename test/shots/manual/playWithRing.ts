@@ -1,5 +1,6 @@
 // The README's animation of "Build your own ring": add nodes, drag the key and crash a node.
 import type { Page } from '@playwright/test'
+import { build } from '../../e2e/locators/build.ts'
 import { chord, dht } from '../../e2e/locators/chord.ts'
 import { common } from '../../e2e/locators/common.ts'
 import { expect, openAsUser, waitUntilReady } from '../../e2e/support/fixtures.ts'
@@ -9,12 +10,22 @@ const DRAG_FRAME_MS = 300
 const AIMING_MS = 800
 const READING_MS = 2200
 
+/** The pictures are taken with reduced motion, where the clock does not run by itself. */
+export async function skipToSettled(page: Page) {
+  await expect(build.clock(page, 'paused')).toBeVisible()
+  await waitUntilReady(page)
+  await expect(page.locator('main')).toHaveAttribute('data-recording', 'false')
+  await page.keyboard.press('End')
+  await expect(build.clock(page, 'settled')).toBeVisible()
+}
+
 export async function playWithRing(page: Page, addFrame: (duration_ms: number) => Promise<void>) {
   const pointAt = async (id: number) => {
     await page.mouse.move(...(await findPointOnRing(page, id)))
     await addFrame(AIMING_MS)
   }
   const showResult = async (sentence: string) => {
+    await skipToSettled(page)
     await expect(page.locator('main')).toContainText(sentence)
     await waitUntilReady(page)
     await addFrame(READING_MS)
@@ -46,6 +57,8 @@ export async function playWithRing(page: Page, addFrame: (duration_ms: number) =
   await chord.crashSelected(page).hover()
   await addFrame(AIMING_MS)
   await chord.crashSelected(page).click()
+  await expect(build.wrongBeliefs(page).first()).toBeVisible()
+  await addFrame(READING_MS)
   await showResult('The ring is repaired without node 52')
 }
 

@@ -8,6 +8,7 @@ import { expect, open, openAsUser, showInvariants } from '../../e2e/support/fixt
 import { findPointOnRing } from '../../e2e/support/ringPoints.ts'
 import { goToEnd } from './navigation.ts'
 import type { Picture } from './picture.ts'
+import { skipToSettled } from './playWithRing.ts'
 
 const NOTIFY_IN_FLIGHT = '#/chord/chord-join-50/10'
 
@@ -45,13 +46,15 @@ async function openShareMenu(page: Page) {
 
 async function buildRing(page: Page) {
   await openAsUser(page, '#/chord/chord-build')
-  await expect(page.locator('main')).toContainText('finds key 33')
+  await skipToSettled(page)
   await page.mouse.click(...(await findPointOnRing(page, 52)))
+  await skipToSettled(page)
   await expect(common.narration(page)).toContainText('has joined')
   await page.mouse.move(...(await findPointOnRing(page, 33)))
   await page.mouse.down()
   await page.mouse.move(...(await findPointOnRing(page, 47)), { steps: 3 })
   await page.mouse.up()
+  await skipToSettled(page)
   await expect(page.locator('main')).toContainText('finds key 47 at node 52')
   await dht.node(page, 52).click()
   await expect(common.crashButton(page)).toBeVisible()

@@ -26,6 +26,8 @@ describe('a fitting result is among the first three', () => {
     ['difference between combiner and reducer', 'the-rule-for-combiners'],
     ['sandbox', 'chord-build'],
     ['build my own ring', 'chord-build'],
+    ['mesos live system', 'mesos/live'],
+    ['hdfs live', 'mapreduce/hdfs-live'],
     ['straggler', 'mapreduce-slow-worker'],
     ['slave', 'agent'],
     ['fingr table', 'chord-fingers-80'],

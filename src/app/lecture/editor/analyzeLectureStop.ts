@@ -6,6 +6,7 @@ import type { RunResultSnapshot } from '../../../engine/run/resultSnapshot.ts'
 import type { RunResultCheck, Scenario } from '../../../engine/scenario/scenario.ts'
 import { findLabById } from '../../../labs/registry.ts'
 import { PAGE_RESULTS_CALCULATOR_LOADERS } from '../../../page-models/resultCalculators.ts'
+import { BELIEFS_TOGGLE } from '../../../ui/beliefs/beliefContext.ts'
 import type { FigureToggle } from '../../../ui/stage/figureViews.tsx'
 import { loadLabViews } from '../../shell/labLoaders.ts'
 import { recordLectureStop } from '../preview/recordLectureStop.ts'
@@ -35,7 +36,8 @@ export interface LectureStopAnalysis {
 
 export async function listFigureTogglesForScenario(scenario: Scenario): Promise<readonly FigureToggle[]> {
   const lab = findLabById(scenario.lab)
-  return (lab && (await loadLabViews(lab)).listToggles?.(scenario)) ?? []
+  const views = lab && (await loadLabViews(lab))
+  return [...(views?.listToggles?.(scenario) ?? []), ...(views?.beliefs ? [BELIEFS_TOGGLE] : [])]
 }
 
 /** Computes a page's results. The proposed checks are the results that differ from those of the default settings. */

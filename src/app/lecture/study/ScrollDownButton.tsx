@@ -5,8 +5,8 @@ import { useMediaQuery } from '../../../ui/hooks/useMediaQuery.ts'
 import { usePrefersReducedMotion } from '../../../ui/hooks/usePrefersReducedMotion.ts'
 import styles from './StudyFooter.module.css'
 
-/** The app scrolls if it has a question or task. Otherwise the page scrolls, or one of its main parts. */
-const SCROLL_AREAS = '#root > *, main, main > *, main > * > *'
+/** The app scrolls if it has a question or task. Otherwise the page scrolls, one of its main parts, or a node's beliefs. */
+const SCROLL_AREAS = '#root > *, main, main > *, main > * > *, [data-belief-card]'
 /** A smaller hidden part is only padding. */
 const MIN_HIDDEN_PX = 16
 /** The rest of the screen stays in view, because sticky bars cover a part of it. */

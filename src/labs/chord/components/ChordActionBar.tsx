@@ -19,6 +19,7 @@ import { isShallowEqualList } from '../model/ringSnapshot.ts'
 import { OTHER_ACTIONS_TOGGLE } from '../model/ringToggles.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import styles from './ChordActionBar.module.css'
+import { createRingPartitionEntry } from './partitionEntries.ts'
 
 const ROUTING_OPTIONS = [
   { value: 'finger', text: 'Finger tables' },
@@ -34,6 +35,7 @@ interface ChordActionBarProps {
 /** The actions that the user can perform on the ring at any step, such as a lookup or a join. */
 export function ChordActionBar({ scenario, frame, selected }: ChordActionBarProps) {
   const { config } = scenario
+  const size = 2 ** config.bits
   const task = useLectureTask()
   const hasStabilizationChoice = !config.autoRepair && canJoinStabilize(scenario, task !== undefined)
   const live = useStableValue(listJoinedChordNodes(frame), isShallowEqualList)
@@ -79,7 +81,8 @@ export function ChordActionBar({ scenario, frame, selected }: ChordActionBarProp
       world={frame}
       live={live}
       selected={defaultContactNode(frame, live, selected)}
-      keys={DEFAULT_KEYS}
+      keys={{ sought: DEFAULT_KEYS.sought % size, stored: DEFAULT_KEYS.stored % size }}
+      partition={() => createRingPartitionEntry(frame, config.bits)}
       hasStabilizationChoice={hasStabilizationChoice}
       routingChoice={{
         field: choiceField('routing', 'Routing', ROUTING_OPTIONS, routing),

@@ -6,6 +6,7 @@ import type { SceneInput } from '../../../scene/sceneInput.ts'
 import { useCamera } from '../../../store/cameraStore.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
+import { useNodeOfCard } from '../../../ui/beliefs/beliefContext.ts'
 import { FigureSpaceContext } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { useNotation } from '../../../ui/narration/useNotation.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
@@ -54,6 +55,7 @@ function Stage({ opened }: { opened: ChordRun }) {
   const { write, writeWithNames } = useNotation()
   const camera = useCamera((store) => store.camera)
   const isStatePaneOpen = useSidebar(({ pane }) => pane === 'State')
+  const nodeOfCard = useNodeOfCard() as DhtId | undefined
   const [shownPaths] = useVisibleLookupPaths()
   const [hovered, setHovered] = useState<DhtId>()
   // A row of the finger table stays highlighted only until the step or the selected node changes.
@@ -73,6 +75,7 @@ function Stage({ opened }: { opened: ChordRun }) {
     isStatePaneOpen,
     isMomentShown,
     isMutated,
+    nodeOfCard,
   })
   useRingCamera(stage, scene)
   const { findAddAction, lookup, keyHandle, isKeyDragged, keyboardHandles, getGripBehavior } = useRingGestures(
@@ -123,7 +126,7 @@ function Stage({ opened }: { opened: ChordRun }) {
       onHover={viewport.usesCanvas ? (id) => setHovered(id as DhtId | undefined) : undefined}
       staticShapes={
         <ClickableRing box={stage.box} shapes={shapes} findAction={findAddAction} addsAtOnce={input.canBuild}>
-          <g data-key-object={scene.fingers ? undefined : true}>
+          <g data-key-object={scene.fingers && scene.aside ? undefined : true}>
             <RingFigure
               marks={shapes}
               chosen={isKeyDragged ? undefined : scene.clicked}

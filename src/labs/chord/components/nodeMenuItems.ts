@@ -1,6 +1,7 @@
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
+import { findContactInOtherRing, findSideOfNode } from '../../../protocols/chord/checks/partitionSides.ts'
 import type { ChordScenario } from '../../../protocols/chord/config.ts'
 import type {
   ChordMaintenanceProcedure,
@@ -12,11 +13,17 @@ import { chordSettingsOf, phasesOfMaintenanceRound } from '../../../protocols/ch
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { formatKeyId } from '../../../protocols/dht/notation.ts'
 import { performAction } from '../../../store/session/performAction.ts'
+import { useSidebar } from '../../../store/sidebar.ts'
 import { mainView } from '../../../store/view.ts'
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { asPrimaryItem, buildNodeMenu, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { findLookupToVary, type VariedLookup } from '../model/ringGestures.ts'
+import { sidesOf } from '../model/ringTruth.ts'
 import type { ChordFrame } from '../typedRun.ts'
+import { listPartitionMenuItems } from './partitionEntries.ts'
+
+/** A menu has at most eight entries, and the stage adds "Move along the ring". The action bar can partition too. */
+const MAX_ITEMS = 7
 
 const HINTS = {
   crash: 'Stop the node without warning its neighbors',
@@ -36,8 +43,9 @@ const MAINTENANCE_ITEMS: Partial<Record<ChordMaintenanceProcedure, { label: stri
 
 /** Returns the items of a node's menu at the current step. */
 export function getChordNodeMenuItems(node: DhtId, world: ChordFrame, scenario: ChordScenario): MenuItem[] {
-  const buttons = getChordInspectorActions(node, world)
-  if (!isNodeUp(world, node)) return buttons
+  const actions = getChordInspectorActions(node, world)
+  if (!isNodeUp(world, node)) return actions
+  const buttons = actions.map((item) => (item.isPrimary ? withDeselection(item) : item))
   const hasNoSuccessor = world.state(node)?.successor === null
   const verbs = new Set(phasesOfMaintenanceRound(chordSettingsOf(scenario)).flat())
   // Update only affects a successor that is down, and reconcile needs a reply from the successor, so one entry is enough.
@@ -47,13 +55,38 @@ export function getChordNodeMenuItems(node: DhtId, world: ChordFrame, scenario: 
     if (item === undefined) return []
     return [{ ...createActionMenuItem(item.label, item.hint, { do: verb, node }), disabled: hasNoSuccessor }]
   })
+  const rejoin = scenario.config.autoRepair ? createRejoinItem(node, world) : undefined
   return [
     ...listLookupItems(node, world, scenario).map(asPrimaryItem),
     ...buttons.filter(({ isPrimary }) => isPrimary),
-    ...buttons.filter(({ isPrimary }) => !isPrimary),
+    // Stabilization cannot lead a node to another ring.
+    ...(rejoin ? [rejoin] : buttons.filter(({ isPrimary }) => !isPrimary)),
     ...maintenanceItems,
-  ]
+    ...listPartitionMenuItems(node, world).map(withDeselection),
+  ].slice(0, MAX_ITEMS)
 }
+
+/** Returns undefined unless the node can reach a ring to which its successors do not lead. */
+function createRejoinItem(node: DhtId, frame: ChordFrame): MenuItem | undefined {
+  const side = findSideOfNode(sidesOf(frame), node)
+  const via = side && findContactInOtherRing(side, node)
+  if (via === undefined) return undefined
+  const join = { do: 'join', node, via }
+  // Only a node without a successor may join, so any other node restarts.
+  const actions = frame.state(node)?.successor === null ? [join] : [{ do: 'crash', node }, join]
+  const hint = 'Restart the node without its pointers, and let it join the ring'
+  return { label: 'Join again', hint, action: join, run: () => performAction(actions) }
+}
+
+/** After a fault, the card turns from the selected node to the nodes whose beliefs have become wrong. */
+const withDeselection = (item: MenuItem): MenuItem => ({
+  ...item,
+  run() {
+    // The State tab keeps the node, because it has the button that recovers it.
+    if (useSidebar.getState().pane !== 'State') mainView.getState().select(undefined)
+    item.run()
+  },
+})
 
 function isSuccessorReachable(node: DhtId, world: ChordFrame): boolean {
   const successor = world.state(node)?.successor

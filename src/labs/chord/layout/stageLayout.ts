@@ -34,8 +34,11 @@ export interface ChordStageContent {
   readonly hasDots: boolean
   /** All nodes of the run, so that no node moves when another joins. */
   readonly nodes?: readonly number[]
-  /** Cards stand on the left of the ring, and a panel on its right. `reserved` leaves the panel's place empty. */
-  readonly aside: 'cards' | 'panel' | 'reserved' | 'none'
+  /**
+   * Cards stand on the left of the ring, and a panel on its right. `reserved` leaves the panel's place empty.
+   * With `beliefs`, the card outside the figure replaces the panel, and the ring keeps the panel's margins.
+   */
+  readonly aside: 'cards' | 'panel' | 'reserved' | 'beliefs' | 'none'
   /** Whether the panel shows the successor lists of several nodes. */
   readonly hasLists?: boolean
   /** At the end of a run, captions must stay clear of the summary card. */
@@ -95,7 +98,7 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
   const [width, height] = [bounds.right - bounds.left, bounds.bottom]
 
   const lettered = virtualNodes > 1
-  const hasLabels = content.hasDots || content.aside === 'panel'
+  const hasLabels = content.hasDots || content.aside === 'panel' || content.aside === 'beliefs'
   const marks = content.hasDots ? 'labels' : hasLabels && free.bottom >= MIN_HEIGHT_FOR_ARCS ? 'arcs' : 'pointers'
   const forArcs = marks === 'arcs' ? ARC_MARGIN_SHARE * height : 0
   const needed = Math.max(forArcs, OUTSIDE_RING[lettered || replicas > 1 ? 'stacks' : marks])
@@ -140,8 +143,7 @@ function layOutAside(
   { width, height, zoom }: FigureSpace,
   { aside, config, hasLists, isAtEnd }: ChordStageContent,
 ): RingAsideLayout | undefined {
-  if (aside === 'none' || aside === 'reserved' || (aside === 'cards' && height < MIN_BOX_FOR_CARDS.compact))
-    return undefined
+  if (aside !== 'panel' && (aside !== 'cards' || height < MIN_BOX_FOR_CARDS.compact)) return undefined
   // The margins do not grow with the text, because the labels beside the ring need that space.
   const margin = (width < MIN_BOX_FOR_CARDS.width ? MARGIN.narrow : MARGIN.wide) / zoom
   const wraps = aside === 'panel' && config.bits > HEIGHT_BELOW_RING.maxBitsInOneLine

@@ -55,7 +55,9 @@ export interface FingersWithSameTarget extends FingerIndexRange {
 }
 
 /** Groups consecutive fingers with the same target, and skips fingers that are not set. */
-export function groupFingersByTarget(rows: readonly FingerRow[]): FingersWithSameTarget[] {
+export function groupFingersByTarget(
+  rows: readonly Pick<FingerRow, 'i' | 'before' | 'after'>[],
+): FingersWithSameTarget[] {
   const groups: FingersWithSameTarget[] = []
   for (const { i, before, after } of rows) {
     if (after === undefined) continue

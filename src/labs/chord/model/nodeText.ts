@@ -17,6 +17,13 @@ export function formatOwnedKeyRange(
   return first === id ? formatKey(id) : `${formatKey(first)} to ${formatKey(id)}`
 }
 
+/** Formats the keys in (`predecessor`, `id`] for a sentence, such as "keys 4 to 21". */
+export function formatKeysAfter(predecessor: DhtId, id: DhtId, size: number): string {
+  if (predecessor === id) return 'all keys'
+  const first = (predecessor + 1) % size
+  return first === id ? `key ${id}` : `keys ${first} to ${id}`
+}
+
 export function chipStyleForRingNodeStatus(status: RingNodeStatus): NodeChipStyle {
   if (status === 'left') return 'faint'
   return status === 'member' ? 'plain' : status

@@ -2,7 +2,6 @@ import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import {
   createCrossMarkSvgPath,
   curveToSvgPath,
-  type PixelRect,
   type Point,
   pointOnCurve,
   rectCenter,
@@ -10,7 +9,6 @@ import {
 } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintText } from '../../../scene/graphics/tones.ts'
 import { FigureArrow, type FigureArrowProps } from '../../../ui/marks/FigureArrow.tsx'
-import type { FigureTextProps } from '../../../ui/marks/FigureText.tsx'
 import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import { LINE_CAPTION_FONT_SIZE, PACKET_POSITIONS } from '../layout/corridorMarks.ts'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
@@ -42,17 +40,6 @@ const drawCross = (center: Point, reach: number) => (
 
 /** White text on the color of the block. */
 const NUMBER_LOOK = { shape: { fill: 'var(--key)', stroke: 'none' }, ...paintText('inverse'), width: Infinity }
-
-interface HeartbeatTimeoutMarkProps extends Pick<FigureTextProps, 'text' | 'size' | 'width'> {
-  box: PixelRect
-  isMissed: boolean
-}
-
-/** A point in the timeout of a silent datanode. It is solid once the time has passed. */
-export function HeartbeatTimeoutMark({ isMissed, ...label }: HeartbeatTimeoutMarkProps) {
-  const shape = { ...paintLine('failed'), fill: isMissed ? 'var(--fail-ink)' : 'var(--paper)' }
-  return <LabeledBox shape={shape} {...paintText(isMissed ? 'inverse' : 'failed')} width={Infinity} {...label} />
-}
 
 /** A route is dotted until the data or the acknowledgment has traveled all of it. */
 function describeHopArrow({ route, status, ack }: HopShape, hasPackets: boolean): FigureArrowProps {
@@ -86,9 +73,6 @@ export function HdfsCorridor({ drawing }: { drawing: HdfsRacksScene }) {
           <path {...paintLink(isBroken)} d={curveToSvgPath(route)} />
           {isBroken && drawCross(pointOnCurve(route, 0.06), 5)}
         </g>
-      ))}
-      {drawing.timeoutMarks.map((mark) => (
-        <HeartbeatTimeoutMark key={mark.text} {...mark} />
       ))}
       {hops.map((hop, i) => {
         const { route, status, transfer, from, to } = hop

@@ -3,6 +3,7 @@ import { memo } from 'react'
 import { ReplicaPlacementBoard } from '../diagrams/ReplicaPlacementBoard.tsx'
 import type { HdfsRacksScene } from '../scene.ts'
 import { DatanodeCard } from './DatanodeCard.tsx'
+import { DatanodeHeartbeats } from './DatanodeHeartbeats.tsx'
 import { HdfsClientCard } from './HdfsClientCard.tsx'
 import { HdfsCorridor, HdfsSlowLinks } from './HdfsCorridor.tsx'
 import { HdfsRack } from './HdfsRack.tsx'
@@ -21,6 +22,7 @@ export const HdfsFigure = memo(function HdfsFigure({ scene }: { scene: HdfsRacks
       <g data-key-object>
         {scene.toggles.racks && layout.racks.map((rack) => <HdfsRack key={rack.name} rack={rack} drawing={scene} />)}
         <HdfsSlowLinks drawing={scene} />
+        {scene.heartbeatLines.length > 0 && <DatanodeHeartbeats scene={scene} />}
         <RackParts drawing={scene} />
         {layout.hasClient && <HdfsClientCard drawing={scene} />}
         {layout.hasNamenode && <NamenodeBox drawing={scene} />}

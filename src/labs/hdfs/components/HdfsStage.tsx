@@ -1,7 +1,10 @@
+import { useMemo } from 'react'
 import { namesOfItems } from '../../../engine/text/collections.ts'
 import { MAPREDUCE_CLIENT, MAPREDUCE_MASTER, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { useLectureTask } from '../../../store/presentedStop.ts'
+import { useNodeOfCard } from '../../../ui/beliefs/beliefContext.ts'
+import type { FigureToggle } from '../../../ui/stage/figureViews.tsx'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
 import { StageFigure } from '../../../ui/stage/StageFigure.tsx'
 import { useMainMoveSelector } from '../../../ui/stage/useMainMoveSelector.ts'
@@ -29,21 +32,26 @@ import { buildHdfsScene } from '../scene.ts'
 import { HdfsFigure } from './HdfsFigure.tsx'
 import { HdfsTable } from './HdfsTable.tsx'
 
+const withHeartbeatsOn = <Toggle extends FigureToggle>(toggles: readonly Toggle[]): Toggle[] =>
+  toggles.map((toggle) => (toggle.name === 'heartbeats' ? { ...toggle, on: true } : toggle))
+
 /** The HDFS stage. It shows the namenode's metadata above the racks and their datanodes. */
 export function HdfsStage({ opened }: { opened: MapReduceRun }) {
   const [frame, moment] = useOutcomeMoment(opened)
-  const stage = useStage(useMapReduceToggles().toggles)
+  const hasBeliefCard = useNodeOfCard() === NAMENODE
+  const { toggles } = useMapReduceToggles()
+  const stage = useStage(useMemo(() => (hasBeliefCard ? withHeartbeatsOn(toggles) : toggles), [hasBeliefCard, toggles]))
   const views = useViewsOfJob(opened)
   const input = useSceneInput(opened, stage, frame)
   const followedBlock = useIsRaceAgainstRepair(opened.scenario) ? RACING_BLOCK : undefined
   const task = useLectureTask()
   const hasLimitedMoves = task !== undefined || opened.scenario.allowed !== undefined
-  const scene = useScene(stage, buildHdfsScene, input, followedBlock, hasLimitedMoves)
+  const scene = useScene(stage, buildHdfsScene, input, followedBlock, hasLimitedMoves, hasBeliefCard)
   const { config, chosen } = input
   const { viewModel, blocks, space } = scene
   const racks = scene.kind === 'racks' ? scene : undefined
   useMainMoveSelector(racks ? selectMovesOfHdfs : selectStatesWithoutMessages)
-  const Actions = config.input === undefined ? HdfsActionBar : JobActionBar
+  const actionProps = { world: opened.frame, selected: chosen }
   const datanodes = namesOfItems(viewModel.datanodes)
   const rackIds = racks?.canSelectParts && racks.toggles.racks ? namesOfItems(viewModel.racks).map(idOfRack) : []
   const masters = scene.kind === 'cluster' ? [MAPREDUCE_MASTER] : []
@@ -79,7 +87,13 @@ export function HdfsStage({ opened }: { opened: MapReduceRun }) {
       staticShapes={drawScene()}
       messages={racks?.messages}
       tableView={<HdfsTable model={viewModel} />}
-      actions={<Actions world={opened.frame} selected={chosen} />}
+      actions={
+        config.input === undefined ? (
+          <HdfsActionBar {...actionProps} config={config} />
+        ) : (
+          <JobActionBar {...actionProps} />
+        )
+      }
     >
       {racks && !stage.toggles.table && <HdfsAddButtons scene={racks} opened={opened} />}
     </StageFigure>

@@ -8,6 +8,7 @@ import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import type { FigureTextProps } from '../../../ui/marks/FigureText.tsx'
 import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
 import type { HdfsFigureAtStep } from '../layout/hdfsFrameLayout.ts'
+import { bodyOfHdfsCard } from '../layout/hdfsLayout.ts'
 import type { MetadataColumn, MetadataTableLayout } from '../layout/metadataTable.ts'
 import { colorOfBlock } from '../model/blockColor.ts'
 import { countLiveReplicas, type HdfsBlockViewModel } from '../model/hdfsViewModel.ts'
@@ -28,6 +29,7 @@ export function NamenodeBox({ drawing }: { drawing: HdfsRacksScene }) {
   const isOff =
     !viewModel.up.has(NAMENODE) && (toggles.outage || (toggles.diskFailure && !drawing.failedDisks.has(NAMENODE)))
   const subtitles = isOff ? ['no power, disk intact', 'no power'] : listSubtitles(drawing)
+  const Metadata = layout.isBesideBeliefs ? MetadataSummary : MetadataTable
   return (
     <FigureCard
       {...describeNodeCard(drawing, NAMENODE, { isOff })}
@@ -37,9 +39,16 @@ export function NamenodeBox({ drawing }: { drawing: HdfsRacksScene }) {
       note={subtitles}
       noteStyle={SUBTITLE_STYLE}
     >
-      {toggles.metadata && <MetadataTable drawing={drawing} />}
+      {toggles.metadata && <Metadata drawing={drawing} />}
     </FigureCard>
   )
+}
+
+function MetadataSummary({ drawing: { layout, viewModel } }: { drawing: HdfsFigureAtStep }) {
+  const files = formatCountWithSeparators(viewModel.files.length, 'file')
+  const blocks = formatCountWithSeparators(viewModel.blocks.length, 'block')
+  const text = [`${files}, ${blocks}`, blocks]
+  return <BoxText box={bodyOfHdfsCard(layout.namenode, layout)} {...paintText('muted')} text={text} />
 }
 
 function MetadataTable({ drawing }: { drawing: HdfsFigureAtStep }) {
@@ -110,6 +119,7 @@ function StorageLabels({ box, table }: { box: PixelRect; table: MetadataTableLay
 }
 
 function listSubtitles({
+  layout,
   toggles,
   viewModel: { up, files, blocks, areLocationsIncomplete },
   table,
@@ -117,7 +127,7 @@ function listSubtitles({
 }: HdfsFigureAtStep): string[] {
   if (!up.has(NAMENODE)) return [...(areLocationsIncomplete ? ['has crashed and lost its memory'] : []), 'has crashed']
   if (areLocationsIncomplete) return ['has restarted, and is missing locations', 'has restarted']
-  if (table.hiddenCount > 0) {
+  if (table.hiddenCount > 0 && !layout.isBesideBeliefs) {
     const total = formatCountWithSeparators(blocks.length, 'block')
     const shown = blocks.length - table.hiddenCount
     return [

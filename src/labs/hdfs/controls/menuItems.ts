@@ -3,7 +3,7 @@ import type { World } from '../../../engine/kernel/world.ts'
 import type { TaskKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
 import { findById, findByName } from '../../../engine/text/collections.ts'
 import { countRemainingChallengeMoves } from '../../../narration/challengeMoves.ts'
-import { createAddWorkerAction } from '../../../protocols/mapreduce/addWorker.ts'
+import { createAddWorkerAction, findReasonAgainstNewWorker } from '../../../protocols/mapreduce/addWorker.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { userActionsInBranch } from '../../../store/session/allowedMoves.ts'
 import { editScenarioConfig } from '../../../store/session/editConfig.ts'
@@ -38,6 +38,7 @@ function wordingOfCrash({ outage, diskFailure }: TaskKeyStep['show'] = {}) {
 }
 
 function buildRackMenu({ name, datanodes }: RackViewModel, world: World<MapReduceState>): MenuItem[] {
+  const addition = createAddWorkerAction(world, name)
   function createItem(label: string, hint: string, verb: 'crash' | 'recover'): MenuItem[] {
     const actions = datanodes
       .filter(({ isUp }) => isUp === (verb === 'crash'))
@@ -48,7 +49,9 @@ function buildRackMenu({ name, datanodes }: RackViewModel, world: World<MapReduc
   return [
     ...createItem('Crash', 'Stop all datanodes of this rack at the same moment', 'crash'),
     ...createItem('Recover', 'Restart the crashed datanodes of this rack', 'recover'),
-    createActionMenuItem('Add a datanode', 'It starts with an empty disk', createAddWorkerAction(world, name)),
+    ...(findReasonAgainstNewWorker(addition, world)
+      ? []
+      : [createActionMenuItem('Add a datanode', 'It starts with an empty disk', addition)]),
   ]
 }
 
@@ -84,7 +87,7 @@ export function buildHdfsMenu(
     return [{ ...crash, ...wordingOfCrash(show), ...refusal }]
   }
   const block = findById(blocks, id)
-  if (block?.bytes === undefined) return []
+  if (!block?.bytes || !viewModel.up.has(MAPREDUCE_CLIENT)) return []
   const { file, index, bytes: length } = block
   const position = blocks.indexOf(block)
   const offset = sum(blocks.slice(position - index, position), ({ bytes }) => bytes)

@@ -24,7 +24,7 @@ export function unusedFileName(world: World<MapReduceState>): string {
 }
 
 export const createAddFileAction = (world: World<MapReduceState>, { block_bytes }: MapReduceConfig) => ({
-  do: 'write',
+  do: 'write' as const,
   client: MAPREDUCE_CLIENT,
   file: unusedFileName(world),
   bytes: Math.ceil(BLOCKS_OF_NEW_FILE * block_bytes),

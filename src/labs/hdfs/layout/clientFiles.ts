@@ -41,8 +41,8 @@ export function layOutClientCard(
 ): ClientCardLayout {
   const body = bodyOfHdfsCard(layout.client, layout)
   const isNarrow = body.width < MIN_WIDTH_FOR_SUBTITLE
-  // Appended records need high blocks, and matter more than the description of the request.
-  const hasRequestLines = isNarrow && appendedBlocks.size === 0
+  // The blocks matter more than the description of the request, if they have records or the belief card takes height.
+  const hasRequestLines = isNarrow && appendedBlocks.size === 0 && !layout.isBesideBeliefs
   const top = hasRequestLines ? 2 * NOTE_LINE_HEIGHT + 2 : 0
   const minRowHeight = CAPTION_HEIGHT + STRIP_HEIGHT.min + 4
   const space = body.height - top

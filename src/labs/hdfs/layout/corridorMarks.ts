@@ -1,19 +1,16 @@
-import { range, sort, ticks } from 'd3-array'
+import { sort, ticks } from 'd3-array'
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
-  distance,
   isRectClearOfObstacles,
   type PixelRect,
   pointOnCurve,
   rectCenteredAt,
-  roundToTenth,
 } from '../../../scene/graphics/geometry.ts'
 import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
 import { DEFAULT_LABEL_POSITIONS_ON_PATH } from '../../../scene/graphics/messagePlacement.ts'
 import type { Tone } from '../../../scene/graphics/tones.ts'
 import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
-import type { HdfsViewModel } from '../model/hdfsViewModel.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import type { HopShape } from './messageRoutes.ts'
 
@@ -26,23 +23,6 @@ interface NamedLines {
 }
 
 export const LINE_CAPTION_FONT_SIZE = 15
-
-const MIN_MARK_DISTANCE = 42
-
-/** Places one mark for each heartbeat of the timeout on a silent datanode's line, if all marks fit. */
-export function placeTimeoutMarks(
-  { route, missedHeartbeats }: { route: BezierCurve; missedHeartbeats: number },
-  { heartbeatLimit, heartbeat_s }: HdfsViewModel,
-  messages: readonly PixelRect[],
-) {
-  if (distance(route.from, route.to) < heartbeatLimit * MIN_MARK_DISTANCE) return []
-  const marks = range(1, heartbeatLimit + 1).map((count) => ({
-    box: rectCenteredAt(pointOnCurve(route, count / (heartbeatLimit + 1)), 40, 22),
-    text: `${roundToTenth(count * heartbeat_s)} s`,
-    isMissed: count <= missedHeartbeats,
-  }))
-  return marks.every(({ box }) => isRectClearOfObstacles(box, messages)) ? marks : []
-}
 
 /** The positions of the packets on a hop, from the oldest packet to the newest. */
 export const PACKET_POSITIONS = [0.76, 0.5, 0.24]

@@ -2,6 +2,7 @@ import type { Address } from '../../../engine/kernel/role.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { isRoutineStep } from '../../../engine/record/step.ts'
 import { findById, findByName } from '../../../engine/text/collections.ts'
+import { isHdfsNodeLive } from '../../../narration/hdfs/story/hdfsRun.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
 import { type BezierCurve, pointOnCurve, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
@@ -13,7 +14,7 @@ import type { DatanodeViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts
 import { type ReservedBlockPositions, reserveBlockPositions } from '../model/reservedSlots.ts'
 import { layOutHdfsMessages } from './capsules.ts'
 import { layOutClientCard } from './clientFiles.ts'
-import { PACKET_POSITIONS, placeHopNumbers, placeLineCaptions, placeTimeoutMarks } from './corridorMarks.ts'
+import { PACKET_POSITIONS, placeHopNumbers, placeLineCaptions } from './corridorMarks.ts'
 import { layOutDatanodes } from './diskBlocks.ts'
 import type { HdfsLayout } from './hdfsLayout.ts'
 import { type HopShape, layOutTransferHops, routeAcrossGap, routeThroughCorridor } from './messageRoutes.ts'
@@ -86,8 +87,14 @@ export function layOutHdfsFigureAtStep(
     // A hop that stays in its rack, or returns to an earlier rack, passes below the hop that leaves the rack.
     ({ from, to }) => toggles.uplinks && rackIndexOf(to) >= 0 && rackIndexOf(to) <= rackIndexOf(from),
   )
+  // Beside the belief card, which counts the missed heartbeats, the lines stay in place and carry dots.
+  const hasHeartbeatDots = toggles.heartbeats && layout.hasNamenode && layout.isBesideBeliefs
   const showsHeartbeats =
-    toggles.heartbeats && hops.length === 0 && !transfers.some(isOrdered) && doHeartbeatsMatter(frame, viewModel)
+    toggles.heartbeats &&
+    !hasHeartbeatDots &&
+    hops.length === 0 &&
+    !transfers.some(isOrdered) &&
+    doHeartbeatsMatter(frame, viewModel)
   const messages = layOutHdfsMessages(frame, layout, hops, clientHost, showsHeartbeats, shadedBlocks).filter(
     ({ isData }) => !(isData && toggles.packets),
   )
@@ -99,7 +106,7 @@ export function layOutHdfsFigureAtStep(
   const holders = blocks.flatMap(({ id, locations }) => (shadedBlocks.has(id) ? locations : []))
   const pointed = reporters.length > 0 ? reporters : holders.map(({ datanode }) => datanode)
   const linked = datanodes.filter(({ name }) =>
-    toggles.heartbeats ? showsHeartbeats : toggles.metadata && pointed.includes(name),
+    toggles.heartbeats ? showsHeartbeats : toggles.metadata && !layout.isBesideBeliefs && pointed.includes(name),
   )
   const hasWorkingNamenode = layout.hasNamenode && up.has(NAMENODE)
   // A datanode's line also stays in the step that ends its timeout.
@@ -115,7 +122,11 @@ export function layOutHdfsFigureAtStep(
     reporters.length > 0 ? 'block reports' : `locations of ${shadedBlocks.size > 1 ? 'the blocks' : block}`
   const linkName = toggles.heartbeats ? 'heartbeats' : pointerName
   const silent = links.find(isTimingOut)
-  const timeoutMarks = silent ? placeTimeoutMarks(silent, viewModel, messageBoxes) : []
+  const heartbeatLines = (hasHeartbeatDots && datanodes.length <= MAX_LINKS ? datanodes : []).map(({ name }) => ({
+    sender: name,
+    path: routeThroughCorridor(layout, name, NAMENODE),
+    isSilent: !isHdfsNodeLive(frame, name),
+  }))
   const hasRackParts = layout.racks.length > 1 ? toggles.uplinks && hops.length === 0 : toggles.outage
   const rackParts = toggles.racks && hasRackParts ? placeRackParts(layout) : []
   // During a transfer, the slow links are only the hops that change racks.
@@ -152,18 +163,21 @@ export function layOutHdfsFigureAtStep(
       {
         text: `${silent?.missedHeartbeats} of ${viewModel.heartbeatLimit} heartbeats missed`,
         tone: 'failed',
-        routes: silent && timeoutMarks.length === 0 ? [silent.route] : [],
+        routes: silent ? [silent.route] : [],
       },
       {
         text: linkName,
         tone: 'plain',
-        routes: timeoutMarks.length > 0 ? [] : links.flatMap((link) => (link === silent ? [] : link.route)),
+        routes: [
+          ...links.flatMap((link) => (link === silent ? [] : link.route)),
+          ...(hops.length === 0 ? heartbeatLines.map(({ path }) => path) : []),
+        ],
       },
     ],
     [
       ...messageBoxes,
       ...packetBoxes,
-      ...[...timeoutMarks, ...hopNumbers].map(({ box }) => box),
+      ...hopNumbers.map(({ box }) => box),
       ...rackParts.map(({ box }) => ({ ...box, height: 2 * box.height })),
     ],
     messages.flatMap(({ small, curve }) => (small ? [] : [curve])),
@@ -192,7 +206,7 @@ export function layOutHdfsFigureAtStep(
     rackParts,
     uplinks,
     links,
-    timeoutMarks,
+    heartbeatLines,
     captions,
     messages,
   }

@@ -24,6 +24,8 @@ export interface HdfsLayout {
   readonly hasNamenode: boolean
   /** If false, the client and its messages are not drawn, and the namenode is centered. */
   readonly hasClient: boolean
+  /** If true, the namenode has no table, because the card beside the figure lists its blocks. */
+  readonly isBesideBeliefs: boolean
   /** The density of the client's and the namenode's cards. It does not depend on the step, so their content stays put. */
   readonly density: CardDensity
   /** The gap that messages and data cross. */
@@ -47,7 +49,7 @@ export const NOTE_LINE_HEIGHT = 15
 export function layOutHdfsFigure(
   size: FigureSpace,
   racks: readonly RackViewModel[],
-  { hasNamenode = true, hasClient = true, hasTableFooter = false } = {},
+  { hasNamenode = true, hasClient = true, hasTableFooter = false, isBesideBeliefs = false } = {},
 ): HdfsLayout {
   const isNarrow = isNarrowBox(size)
   const x = isNarrow ? 8 : toFigurePoint(size, { x: 32, y: 0 }).x
@@ -56,11 +58,12 @@ export function layOutHdfsFigure(
   const tableHeight =
     clamp(0.33 * height, 84, 176) + (size.height > 540 ? 26 : 0) + (hasTableFooter ? TABLE_FOOTER_HEIGHT : 0)
   // Without the namenode's table, the datanodes get the height that the client's file does not need.
-  const head = { y, height: hasNamenode ? tableHeight : Math.min(tableHeight, SOLE_CLIENT_HEIGHT) }
+  const head = { y, height: hasNamenode && !isBesideBeliefs ? tableHeight : Math.min(tableHeight, SOLE_CLIENT_HEIGHT) }
   const corridor = clamp(0.23 * (size.height - 22), 40, 108)
   const gap = size.width >= MIN_WIDTH_FOR_GAP ? clamp(0.24 * width, 244, 310) : 8
-  const client = { ...head, x, width: (isNarrow ? 0.38 : 0.43) * (width - gap) }
-  const aloneWidth = Math.min(width, MAX_SINGLE_CARD_WIDTH)
+  const clientShare = isBesideBeliefs ? 0.66 : isNarrow ? 0.38 : 0.43
+  const client = { ...head, x, width: clientShare * (width - gap) }
+  const aloneWidth = Math.min(width, MAX_SINGLE_CARD_WIDTH / (isBesideBeliefs ? 2 : 1))
   const alone = { ...head, x: (size.width - aloneWidth) / 2, width: aloneWidth }
   const hasBoth = hasNamenode && hasClient
   const top = head.y + head.height + corridor
@@ -69,6 +72,7 @@ export function layOutHdfsFigure(
     client: hasBoth ? client : { ...head, x, width },
     hasNamenode,
     hasClient,
+    isBesideBeliefs,
     namenode: hasBoth ? { ...head, x: x + client.width + gap, width: width - client.width - gap } : alone,
     density: isNarrow || head.height <= MAX_REGULAR_CARD_HEIGHT ? CARD_DENSITIES[1] : SPACIOUS_DENSITY,
     corridor: { y: top - corridor, height: corridor },
@@ -79,6 +83,8 @@ export function layOutHdfsFigure(
 /** The datanodes stay in one row while their cards are at least this wide. */
 const MIN_CARD_WIDTH = 50
 const MAX_CARD_WIDTH = 240
+const MIN_SQUEEZED_CARD_WIDTH = 36
+const MIN_HEIGHT_FOR_TWO_ROWS = 135
 
 /** Places the racks side by side. Each rack is as wide as its columns of datanodes. */
 function placeRacks(
@@ -90,7 +96,9 @@ function placeRacks(
   const rowCounts = inclusiveIntegerRange(1, Math.max(1, ...counts))
   const isRoomy = (rows: number) =>
     area.width / sum(columnsFor(rows)) >= Math.min(MIN_CARD_WIDTH + 6, (1.2 * area.height) / rows)
-  const rows = rowCounts.find(isRoomy) ?? rowCounts.length
+  // In a low area, cards in two rows would have no space for their blocks.
+  const needsOneRow = area.height < MIN_HEIGHT_FOR_TWO_ROWS && area.width / sum(counts) >= MIN_SQUEEZED_CARD_WIDTH
+  const rows = needsOneRow ? 1 : (rowCounts.find(isRoomy) ?? rowCounts.length)
   const columns = columnsFor(rows)
   const pitch = area.width / sum(columns)
   // The gap between two cards, which is also a rack's padding. Racks are two gaps apart.

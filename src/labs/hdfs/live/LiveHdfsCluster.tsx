@@ -15,7 +15,7 @@ import { FigureArrow } from '../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { LiveNodeButton, LiveNodeGroupContext } from '../../live/LiveNodes.tsx'
 import { HdfsBlockIcon } from '../components/HdfsBlockIcon.tsx'
-import { HeartbeatTimeoutMark } from '../components/HdfsCorridor.tsx'
+import { HeartbeatTimeoutMark } from '../components/HeartbeatTimeoutMark.tsx'
 import { paintLink } from '../components/paint.ts'
 import {
   formatOverviewTitle,

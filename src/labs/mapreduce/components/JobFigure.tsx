@@ -37,7 +37,7 @@ export const JobFigure = memo(function JobFigure({ drawing, toggles, onFocus }: 
   return (
     <g
       className={`${toggles.pairs ? '' : styles.withoutPairs} ${toggles.progress ? '' : styles.withoutProgress}`}
-      data-arrangement={`${focus} of job ${drawing.viewModel.job?.chain?.job ?? 1}`}
+      data-arrangement={`${focus} of job ${drawing.viewModel.job?.chain?.job ?? 1}, ${drawing.layout.crashedRows?.size ?? 0} crashed rows`}
     >
       <rect data-key-object fill="none" y={headings.y} width={space.width} height={Math.max(0, bottom - headings.y)} />
       <JobChainProgressBar {...drawing} />

@@ -1,4 +1,5 @@
 import { type MouseEvent, use, useCallback, useEffect, useMemo, useState } from 'react'
+import { secondsToMicroseconds } from '../../../engine/kernel/time.ts'
 import { typedObjectKeys } from '../../../engine/text/collections.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import type { FinishedJobRun } from '../../../narration/mapreduce/story/jobSummary.ts'
@@ -10,6 +11,8 @@ import { selectStatesWithoutMessages } from '../../../store/player/mainMoves.ts'
 import { finishedRunOf } from '../../../store/session/finishedRunOf.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { mainView, useFollowedWord, useView } from '../../../store/view.ts'
+import { useNodeOfCard } from '../../../ui/beliefs/beliefContext.ts'
+import { HeartbeatDots } from '../../../ui/beliefs/HeartbeatDots.tsx'
 import { TimeChart } from '../../../ui/diagram/TimeChart.tsx'
 import { FigureAddButton } from '../../../ui/marks/FigureAddButton.tsx'
 import { createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
@@ -35,6 +38,7 @@ import { createPlacementGestures, findAllowedJobGestures } from '../placing/jobG
 import { buildJobScene } from '../scene.ts'
 import { formatChainedJobTitle } from '../text/chainText.ts'
 import type { MapReduceRun } from '../typedRun.ts'
+import { WorkerRowsFigure } from '../worker-rows/WorkerRowsFigure.tsx'
 import { JobFigure } from './JobFigure.tsx'
 import styles from './JobStage.module.css'
 import { JobTable } from './JobTable.tsx'
@@ -74,12 +78,14 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   const scene = useScene(stage, buildJobScene, input, {
     followed: word === undefined ? undefined : { word, isNarrated },
     chosenFocus,
+    hasBeliefCard: useNodeOfCard() !== undefined,
     canAddWorker,
     movable,
     isPlacedByOthers: use(NodeMenusInStackLayerContext) !== undefined,
     finishedRun: input.isOutcome ? (finishedRunOf(opened) as FinishedJobRun) : undefined,
   })
-  const { space, model, focus, columns, machines, schedule, hasOverview, isMoving, isAboutKey } = scene
+  const { space, model, focus, columns, machines, rows, heartbeats, schedule, hasOverview, isMoving, isAboutKey } =
+    scene
   const showsWords = columns?.layout.scale === 'boxes' && !stage.toggles.table
   useNarrateFollowedWord(showsWords ? wordEvents : [])
   // The moves are planned before the key step switches the view, so they must suit the view of their last step.
@@ -99,7 +105,7 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
   }
   const placement = createPlacementGestures(opened, scene, input.canBuild)
   const addWorker = createAddWorkerAction(frame)
-  const addWorkerBox = (columns ?? machines)?.addWorkerBox
+  const addWorkerBox = (columns ?? rows ?? machines)?.addWorkerBox
   // A small stage and the diagrams have no space for the add button.
   const listClusterItems = (id: string) =>
     id === MAPREDUCE_MASTER && canAddWorker
@@ -129,10 +135,12 @@ export function JobStage({ opened }: { opened: MapReduceRun }) {
           {schedule && <TimeChart name="schedule" size={space} {...schedule} />}
           {hasOverview && <ExecutionOverviewDiagram job={model} box={space} />}
           {machines && <MachinesFigure scene={machines} />}
+          {rows && <WorkerRowsFigure scene={rows} />}
           {columns && <JobFigure drawing={columns} toggles={toggles} onFocus={chooseFocus} />}
+          {heartbeats && <HeartbeatDots routes={heartbeats} interval_us={secondsToMicroseconds(config.heartbeat_s)} />}
         </g>
       }
-      messages={(columns ?? machines)?.messages}
+      messages={(columns ?? rows ?? machines)?.messages}
       tableView={machines ? <PlacementTable placements={machines.placements} /> : <JobTable model={model} />}
       actions={<JobActionBar world={frame} selected={selected} />}
     >

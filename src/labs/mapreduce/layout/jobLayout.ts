@@ -56,6 +56,8 @@ export interface JobLayout {
   readonly columns: Readonly<Record<JobColumn, JobColumnExtent>>
   /** The row of each map task. Empty if tasks are drawn as tiles. */
   readonly rows: readonly VerticalExtent[]
+  /** By map task, the row of the crashed worker from which the task has moved. */
+  readonly crashedRows?: ReadonlyMap<number, VerticalExtent>
   /** The row of each reducer. If the job has no reducers, the row of each map task's output file. */
   readonly reduceRows: readonly VerticalExtent[]
   /** Whether the job has no reducers. */
@@ -79,6 +81,8 @@ interface JobLayoutInputs {
   readonly lines?: JobContentLines | undefined
   /** The worker that stores each split. The rows of one worker are neighbors. */
   readonly homes?: readonly (string | undefined)[] | undefined
+  /** The map tasks that have moved away from a crashed worker. That worker keeps a low row above the task's row. */
+  readonly movedTasks?: readonly number[]
   readonly content?: JobDataKind
   readonly hasCombiner?: boolean
   readonly isChain?: boolean
@@ -119,6 +123,10 @@ const MAX_WEIGHTED_KEYS = 10
 const SHORT_STAGE_PX = 460
 /** A narrow stage draws the nodes on two lines if it is at least this tall. */
 const MIN_TWO_LINE_HEIGHT_PX = 260
+
+const CRASHED_ROW_HEIGHT_PX = 22
+/** The rows of crashed workers are left out if they would make the other rows lower than this. */
+const MIN_ROW_BESIDE_CRASHED_PX = 44
 
 const WORKER_LABEL_SIZE = { top: 17, left: 30 } as const
 /** In a lower row, a line for the worker's name would displace the pairs. A narrow stage has no other place for it. */
@@ -173,14 +181,26 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
     reduce: { top: fitsLabelLine(reducers) ? WORKER_LABEL_SIZE.top : 0, left: 0 },
   }
   const [aboveMap, aboveReducer] = [workerLabels.map.top + framePadding, workerLabels.reduce.top + framePadding]
-  const row = heightOfFrame(maps) - aboveMap - framePadding
+  const fullRow = heightOfFrame(maps) - aboveMap - framePadding
+  const crashedPitch = CRASHED_ROW_HEIGHT_PX + frameGap
+  const shrinkage = ({ length }: readonly number[]) => (length * crashedPitch) / Math.max(1, maps)
+  const { movedTasks = [] } = job
+  const moved = !hasTiles && fullRow - shrinkage(movedTasks) >= MIN_ROW_BESIDE_CRASHED_PX ? movedTasks : []
+  const row = fullRow - shrinkage(moved)
   const reducerRow = heightOfFrame(reducers) - aboveReducer - framePadding
   const titleHeight = Math.min(row, reducerRow) >= 100 ? 31 : isShort ? 20 : 23
   const order = groups(range(hasTiles ? 0 : maps), (i) => homes[i] ?? i).flatMap(([, splits]) => splits)
   const rows = order.map((_, i) => ({
-    y: top + order.indexOf(i) * (heightOfFrame(maps) + frameGap) + aboveMap,
+    y:
+      top +
+      order.indexOf(i) * (heightOfFrame(maps) - shrinkage(moved) + frameGap) +
+      moved.filter((task) => order.indexOf(task) <= order.indexOf(i)).length * crashedPitch +
+      aboveMap,
     height: row,
   }))
+  const crashedRows = new Map(
+    moved.map((task) => [task, { y: (rows[task]?.y ?? 0) - aboveMap - crashedPitch, height: CRASHED_ROW_HEIGHT_PX }]),
+  )
 
   // Even a single key may need several lines: it can have many values, and those of a custom job can be long.
   const keys = range(reducers).map((i) =>
@@ -246,6 +266,7 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
     headings,
     columns: layOutJobColumns(width, { plan, hidden, content, hasCombiner, gap, indent, readGap }),
     rows,
+    ...(moved.length > 0 && { crashedRows }),
     reduceRows: hasTiles || isMapOnly ? rows : reduceRows.map((extent, i) => limitHeight(extent, heightOfReducer(i))),
     top,
     bottom,

@@ -10,6 +10,7 @@ import { MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapred
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
+import { findCrashedFormerWorker } from '../model/mapTasks.ts'
 import { countFetchedPartitions } from '../model/reduceTasks.ts'
 import { findPlacementOfTask, type MapTaskHosts } from '../model/taskHosts.ts'
 import type { JobColumn } from './columnWidths.ts'
@@ -20,8 +21,11 @@ export interface WorkerFrame {
   /** Stays the same while the frame grows around a task. */
   readonly key: string
   readonly worker: string
-  /** `local` is splits with their map tasks. The two ends of a remote read are a `split` frame and a `map` frame. */
-  readonly holds: 'local' | 'split' | 'map' | 'reduce'
+  /**
+   * `local` is splits with their map tasks. The two ends of a remote read are a `split` frame and a `map` frame. A `lost`
+   * frame is a crashed worker whose map task has moved.
+   */
+  readonly holds: 'local' | 'split' | 'map' | 'reduce' | 'lost'
   /** The numbers of the splits or tasks in the frame. */
   readonly indices: readonly number[]
   readonly box: PixelRect
@@ -44,6 +48,7 @@ const FRAMED_COLUMNS: Readonly<Record<WorkerFrame['holds'], readonly JobColumn[]
   split: ['split'],
   map: ['map', 'combined', 'partition'],
   reduce: ['reduce', 'result'],
+  lost: ['split', 'map', 'combined', 'partition'],
 }
 
 const SKIP_LABELS: Readonly<Record<SkipReason, string>> = {
@@ -56,12 +61,18 @@ const SKIP_LABELS: Readonly<Record<SkipReason, string>> = {
 function planMapFrames(
   { maps }: JobViewModel,
   hosts: readonly MapTaskHosts[],
-  { rows }: JobLayout,
+  { rows, crashedRows }: JobLayout,
   hasReasons: boolean,
 ): FramePlan[] {
   const plans: FramePlan[] = []
   let above: FramePlan[] = []
-  for (const { index, activity } of sort(maps, (map) => rows[map.index]?.y)) {
+  for (const map of sort(maps, ({ index }) => rows[index]?.y)) {
+    const { index, activity } = map
+    const crashed = crashedRows?.has(index) ? findCrashedFormerWorker(map) : undefined
+    if (crashed !== undefined) {
+      plans.push({ worker: crashed, holds: 'lost', indices: [index], isJustChosen: false })
+      above = []
+    }
     const { splitWorker, taskWorker, read, placement } = hosts[index] as MapTaskHosts
     const isJustChosen = activity === 'starting'
     const own: FramePlan[] = []
@@ -112,6 +123,10 @@ function describeWorker(frame: Frame<MapReduceState>, { maps }: JobViewModel, pl
   const { worker, holds, indices, reasons } = plan
   const master = frame.state(MAPREDUCE_MASTER)
   const tracked = master?.role === 'master' ? master.workers[worker] : undefined
+  if (holds === 'lost') {
+    const status = tracked?.alive === false ? 'crashed, marked dead' : 'crashed'
+    return [`${status} · its work on map task ${indices[0]} is lost`, status, 'crashed']
+  }
   if (tracked?.alive === false) return ['marked dead', 'dead']
   if (!isNodeUp(frame, worker)) return ['crashed']
   if (reasons) return [...reasons]
@@ -152,6 +167,7 @@ export function layOutWorkerFrames(
     const [first, last] = [boxes[0], boxes.at(-1)]
     if (first === undefined || last === undefined) return []
     const label = layout.workerLabels[holds === 'reduce' ? 'reduce' : 'map']
+    const crashedRow = holds === 'lost' ? layout.crashedRows?.get(indices[0] as number) : undefined
     const [x, y] = [first.x - label.left - framePadding, first.y - label.top - framePadding]
     const [right, bottom] = [last.x + last.width + framePadding, last.y + last.height + framePadding]
     return {
@@ -159,8 +175,8 @@ export function layOutWorkerFrames(
       worker,
       holds,
       indices,
-      box: { x, y, width: right - x, height: bottom - y },
-      label,
+      box: { x, y, width: right - x, height: bottom - y, ...crashedRow },
+      label: crashedRow ? { top: crashedRow.height, left: 0 } : label,
       note: describeWorker(frame, viewModel, plan),
       isDown: !isNodeUp(frame, worker),
       isJustChosen,

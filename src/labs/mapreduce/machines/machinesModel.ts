@@ -119,8 +119,9 @@ export function listFileReads({ job, kind, machines }: MachinesModel, recording:
   }
   return tasks.flatMap((task) => {
     const replicas = copies.filter(({ file }) => file.kind === 'split' && file.index === task.task)
-    const findOn = (worker: unknown) => replicas.find(({ source }) => source === worker)
-    const replica = findOn(task.worker) ?? findOn(findWorkerServingSplit(recording, task))
+    // HDFS may have copied the split to the task's worker after the read.
+    const server = findWorkerServingSplit(recording, task)
+    const replica = replicas.find(({ source }) => source === server)
     return replica ? { ...replica, task } : []
   })
 }

@@ -1,8 +1,10 @@
+import type { Microseconds } from '../../../engine/kernel/time.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { slowdownOfAttempt } from '../../../narration/mapreduce/attemptSlowdown.ts'
 import { workerHasTasksOfJob } from '../../../protocols/mapreduce/chain/progress.ts'
+import type { MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import type {
   MapAttempt,
   MapReduceState,
@@ -105,4 +107,27 @@ export function findWorkerStateForDisplayedJob(
 ): MapReduceWorkerState | undefined {
   const state = world.state(worker)
   return state?.role === 'worker' && workerHasTasksOfJob(state, findJobOnMaster(world)) ? state : undefined
+}
+
+/** Returns a worker's own record of an attempt. A crashed worker keeps its records until it restarts. */
+export function findAttemptOnWorker(
+  world: World<MapReduceState>,
+  worker: string,
+  id: TaskAttemptId,
+): MapAttempt | ReduceAttempt | undefined {
+  const state = findWorkerStateForDisplayedJob(world, worker)
+  return state?.maps[id] ?? state?.reduces[id]
+}
+
+/** The computation of an attempt takes the time of one timer. Returns undefined unless that timer is pending. */
+export function findWorkPeriod(
+  frame: Frame<MapReduceState>,
+  worker: string,
+  id: TaskAttemptId,
+): { start_us: Microseconds; end_us: Microseconds } | undefined {
+  const work = frame.timers.find((pending) => {
+    const timer = pending.timer as MapReduceTimer
+    return pending.node === worker && timer.kind === 'worked' && timer.attempt === id
+  })
+  return work && { start_us: frame.recording.step(work.setStep)?.time_us ?? 0, end_us: work.dueAt_us }
 }

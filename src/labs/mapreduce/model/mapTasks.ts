@@ -4,7 +4,6 @@ import { isNotUndefined } from '../../../engine/text/collections.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { parsePair } from '../../../protocols/mapreduce/data/pairs.ts'
 import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/taskExecution.ts'
-import type { MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
 import {
   formatAttemptId,
   type KeyValuePair,
@@ -15,7 +14,7 @@ import {
   type TaskAttemptId,
 } from '../../../protocols/mapreduce/state.ts'
 import type { TaskPlacementAndRetryStatus } from './attempts.ts'
-import { findWorkerStateForDisplayedJob, summarizeAttempts } from './attempts.ts'
+import { findWorkerStateForDisplayedJob, findWorkPeriod, summarizeAttempts } from './attempts.ts'
 import { computeEmittedPairs, decodePairForDisplay, type EmittedPairs } from './emittedPairs.ts'
 import type { InputSplitViewModel } from './inputSplits.ts'
 
@@ -112,14 +111,9 @@ function buildMapTask(
   }
 }
 
-/** Running map takes the time of one timer, so the progress is the part of that time that has passed. */
 function progressOfAttempt(frame: Frame<MapReduceState>, worker: string, id: TaskAttemptId): number {
-  const work = frame.timers.find((pending) => {
-    const timer = pending.timer as MapReduceTimer
-    return pending.node === worker && timer.kind === 'worked' && timer.attempt === id
-  })
-  const start_us = work && frame.recording.step(work.setStep)?.time_us
-  return work && start_us !== undefined ? (frame.now_us - start_us) / Math.max(1, work.dueAt_us - start_us) : 0
+  const work = findWorkPeriod(frame, worker, id)
+  return work ? (frame.now_us - work.start_us) / Math.max(1, work.end_us - work.start_us) : 0
 }
 
 function activityOf(phase: string | undefined): MapTaskViewModel['activity'] {
@@ -129,3 +123,8 @@ function activityOf(phase: string | undefined): MapTaskViewModel['activity'] {
 const firstPairsOf = cacheByIdentity(({ data, records }: MapOutputPartition) =>
   data.split('\n', Math.min(records, MAX_SHOWN_PAIRS)).map((line) => decodePairForDisplay(parsePair(line))),
 )
+
+/** Returns the crashed worker from which a map task has moved to another worker, or back to the queue. */
+export function findCrashedFormerWorker({ lost, isLostWorkerDown, worker }: MapTaskViewModel): string | undefined {
+  return isLostWorkerDown && lost.at(-1) !== worker ? lost.at(-1) : undefined
+}

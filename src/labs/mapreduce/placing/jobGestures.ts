@@ -33,7 +33,7 @@ export function findAllowedJobGestures(opened: MapReduceRun, { canEdit, canBuild
   return { canAddWorker, movable }
 }
 
-function listWorkerTargets({ frame }: MapReduceRun, { columns, machines }: JobScene): WorkerTarget[] {
+function listWorkerTargets({ frame }: MapReduceRun, { columns, machines, rows }: JobScene): WorkerTarget[] {
   const drawn = [
     ...(columns?.workers ?? []),
     ...(columns?.chips ?? []).map(({ address, x, y, width, height }) => ({
@@ -41,6 +41,7 @@ function listWorkerTargets({ frame }: MapReduceRun, { columns, machines }: JobSc
       box: { x, y, width, height },
     })),
     ...(machines?.cards ?? []).map(({ machine, box }) => ({ worker: machine.name, box })),
+    ...(rows?.cards ?? []).map(({ name, box }) => ({ worker: name, box })),
   ]
   return listWorkerNames(frame)
     .filter((name) => isNodeUp(frame, name))
@@ -55,7 +56,7 @@ const scenarioForNewRun = cacheByIdentity(
 /** Returns the parts of `StageFigure` with which the user selects and places the movable map tasks of a scene. */
 export function createPlacementGestures(opened: MapReduceRun, scene: JobScene, canBuild: boolean) {
   const targets = listWorkerTargets(opened, scene)
-  const tasks = targets.length > 0 ? ((scene.columns ?? scene.machines)?.movableTasks ?? []) : []
+  const tasks = targets.length > 0 ? ((scene.columns ?? scene.rows ?? scene.machines)?.movableTasks ?? []) : []
   const findTask = (id: unknown) => tasks.find((task) => idOfMapTask(task) === id)
   const getDragBehavior: DragBehaviorFactory = (item) => {
     const task = 'grip' in item ? findTask(item.grip) : undefined

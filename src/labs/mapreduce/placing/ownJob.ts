@@ -11,8 +11,13 @@ function scriptAt({ at_step: _step, at_event: _event, ...untimed }: MapReduceAct
   return { ...untimed, at_ms }
 }
 
-const inOrderOfTime = (actions: readonly MapReduceAction[]) =>
-  actions.toSorted((a, b) => (a.at_ms ?? 0) - (b.at_ms ?? 0))
+interface TimedAction {
+  readonly action: MapReduceAction
+  readonly at_ms: number
+}
+
+const inOrderOfTime = (entries: readonly TimedAction[]): MapReduceAction[] =>
+  entries.toSorted((a, b) => a.at_ms - b.at_ms).map(({ action }) => action)
 
 /**
  * Separates the scenario of the job from the actions that followed the job in `recording`. Added workers start as soon
@@ -24,23 +29,28 @@ export function splitAtEndOfJob(scenario: MapReduceScenario, recording: Recordin
   if (start === undefined) return { job: scenario, laterActions: [] }
   const start_ms = Math.ceil(start.time_us / 1000)
   const earlier: MapReduceAction[] = []
-  const during: MapReduceAction[] = []
-  const later: MapReduceAction[] = []
-  const entries = scenario.actions.map((action, index) => {
-    const step = recording.steps.find((one) => one.action === index)
-    return { action, step, at_ms: step ? step.time_us / 1000 : (action.at_ms ?? 0) }
-  })
-  // A worker that starts earlier changes the steps and their names, so the other actions must then go by their time.
-  const shiftsSteps = entries.some(({ action, at_ms }) => action.do === 'addWorker' && at_ms > start_ms)
-  for (const { action, step, at_ms } of entries) {
+  const during: TimedAction[] = []
+  const later: TimedAction[] = []
+  for (const [index, action] of scenario.actions.entries()) {
     if (action.do === 'advance') continue
-    if (isMessageAction(action) || (step ? step.index <= start.index : at_ms < start_ms)) earlier.push(action)
-    else if (action.do === 'addWorker') during.push(scriptAt(action, start_ms))
-    else if (hasJobEnded(recording, step ? step.index - 1 : recording.length)) later.push(scriptAt(action, at_ms))
-    else during.push(action.at_step !== undefined && !shiftsSteps ? action : scriptAt(action, at_ms))
+    const step = recording.steps.find((one) => one.action === index)
+    // An action that had no effect has no step.
+    const time_ms = step
+      ? step.time_us / 1000
+      : (action.at_ms ?? (recording.step(action.at_step ?? 0)?.time_us ?? 0) / 1000)
+    // A placement changes the steps and their names, so the actions go by their time. A fault stays with its message.
+    const timed = { action: scriptAt(action, time_ms), at_ms: time_ms }
+    if (step ? step.index <= start.index : time_ms < start_ms) earlier.push(action)
+    else if (isMessageAction(action) && action.at_step !== undefined) during.push({ action, at_ms: time_ms })
+    else if (action.do === 'addWorker') during.push({ action: scriptAt(action, start_ms), at_ms: start_ms })
+    else if (hasJobEnded(recording, step ? step.index - 1 : findStepAt(recording, time_ms))) later.push(timed)
+    else during.push(timed)
   }
   return { job: { ...scenario, actions: [...earlier, ...inOrderOfTime(during)] }, laterActions: inOrderOfTime(later) }
 }
+
+const findStepAt = ({ steps }: Recording, time_ms: number): number =>
+  steps.findLast(({ time_us }) => time_us <= time_ms * 1000)?.index ?? 0
 
 function hasJobEnded(recording: Recording, step: number): boolean {
   const phase = (recording.frame(step).state(MAPREDUCE_MASTER) as MapReduceMasterState).job?.phase

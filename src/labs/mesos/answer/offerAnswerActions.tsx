@@ -2,6 +2,7 @@ import { formatCount } from '../../../engine/text/plural.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
+import { ClockHold } from '../../../ui/hooks/ClockHold.tsx'
 import type { ActionEntries } from '../../../ui/menus/actionEntries.ts'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { usePermissions } from '../../../ui/page/usePermissions.ts'
@@ -34,6 +35,7 @@ export function useOfferAnswerActions(world: MesosWorld | undefined): ActionEntr
         aria-label={`Answer for ${framework}`}
         trigger={<Button>{label}</Button>}
       >
+        <ClockHold />
         <TaskPlacementList
           {...{ world, answer, places }}
           onChange={(changed) => placeWaitingTasks(answer, changed, canBuild)}

@@ -1,15 +1,15 @@
-import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { MesosWorld } from '../../../protocols/mesos/world.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { FigureAddButton } from '../../../ui/marks/FigureAddButton.tsx'
 import type { MesosAddButtonBoxes } from '../layout/addButtons.ts'
 import {
+  canAddMesosFramework,
   createAddAgentAction,
   createAddFrameworkAction,
   createAddOwnFrameworkAction,
   createAddTaskAction,
 } from '../model/additions.ts'
-import { findUserControlledFramework } from '../model/participants.ts'
+import { acceptsMesosActions, findUserControlledFramework } from '../model/participants.ts'
 
 interface MesosAddButtonsProps {
   boxes: MesosAddButtonBoxes
@@ -31,7 +31,7 @@ export function MesosAddButtons({ boxes, world, canBuild }: MesosAddButtonsProps
       )}
       {[...tasks].map(
         ([name, box]) =>
-          isNodeUp(world, name) && (
+          acceptsMesosActions(world, name) && (
             <FigureAddButton
               key={name}
               box={box}
@@ -41,7 +41,7 @@ export function MesosAddButtons({ boxes, world, canBuild }: MesosAddButtonsProps
             />
           ),
       )}
-      {framework && (
+      {framework && canAddMesosFramework(world) && (
         <FigureAddButton
           box={framework}
           label="Add a framework"
@@ -49,7 +49,7 @@ export function MesosAddButtons({ boxes, world, canBuild }: MesosAddButtonsProps
           onClick={() => performAction(createAddFrameworkAction(world, canBuild))}
         />
       )}
-      {ownFramework && findUserControlledFramework(world) === undefined && (
+      {ownFramework && canAddMesosFramework(world) && findUserControlledFramework(world) === undefined && (
         <FigureAddButton
           box={ownFramework}
           label="Add your framework, with a task to drag"

@@ -9,6 +9,7 @@ import { estimateTextWidth, truncateTextToWidth } from '../../../scene/graphics/
 import type { Point } from '../../../scene/graphics/geometry.ts'
 import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import { ProgressBar } from '../../../ui/marks/ProgressBar.tsx'
 import { type AgentShape, type ExecutorShape, widthOfMesosTaskChip } from '../layout/nodeShapes.ts'
 import { heightOfResourceCells, widthOfResourceCells } from '../layout/resourceCells.ts'
 import { stackItems } from '../layout/stack.ts'
@@ -89,7 +90,7 @@ export const MesosAgentCard = memo(function MesosAgentCard({ agent }: { agent: A
       <ResourceCells {...cellsAt} groups={cells} scale={scale} capacity={total} />
       {executorsY !== undefined &&
         (executors ? (
-          <Executors x={x} y={executorsY} width={width} executors={executors} />
+          <Executors x={x} y={executorsY} width={width} executors={executors} runTimes={agent.runTimes} />
         ) : (
           showsTasks && <TaskChips x={cellsAt.x} y={executorsY} right={x + width} cells={cells} />
         ))}
@@ -146,7 +147,12 @@ function listExecutorVersions(executors: readonly ExecutorShape[]) {
   ]
 }
 
-function Executors({ x, y, width, executors }: Point & { width: number; executors: readonly ExecutorShape[] }) {
+interface ExecutorsProps extends Point, Pick<AgentShape, 'runTimes'> {
+  width: number
+  executors: readonly ExecutorShape[]
+}
+
+function Executors({ x, y, width, executors, runTimes }: ExecutorsProps) {
   const shown = listExecutorVersions(executors).find(
     (version) => sum(version, (executor) => executor.width + EXECUTOR_GAP) <= width + EXECUTOR_GAP,
   )
@@ -177,12 +183,17 @@ function Executors({ x, y, width, executors }: Point & { width: number; executor
         />
         <FigureText x={9} y={0} text={title} size={13} weight={550} fill={ink} />
         {chips.map(({ item: label, start, size }) => (
-          <MesosTaskChip
-            key={start}
-            box={{ x: start, y: -10, width: size, height: 20 }}
-            {...{ label, identity }}
-            isSolid
-          />
+          <g key={start}>
+            <MesosTaskChip box={{ x: start, y: -10, width: size, height: 20 }} {...{ label, identity }} isSolid />
+            {runTimes?.[label] && (
+              <ProgressBar
+                box={{ x: start, y: 15, width: size, height: 4 }}
+                progress={{ start_us: runTimes[label][0], end_us: runTimes[label][1] }}
+                color={ink}
+                trackColor="var(--line-2)"
+              />
+            )}
+          </g>
         ))}
       </g>
     )

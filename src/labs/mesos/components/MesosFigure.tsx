@@ -1,5 +1,6 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
+import { HeartbeatDots } from '../../../ui/beliefs/HeartbeatDots.tsx'
 import { FigureCard } from '../../../ui/marks/FigureCard.tsx'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { BoxText } from '../../../ui/marks/LabeledBox.tsx'
@@ -38,7 +39,7 @@ export function MesosFigure(props: ClusterFigureProps) {
 
 function Cluster({ onOpenMessage, ...props }: ClusterFigureProps) {
   const { scene } = props
-  const { layout, agentSummary } = scene
+  const { layout, agentSummary, heartbeats } = scene
   const { master, agentArea } = layout
   const [firstFramework] = layout.frameworks.values()
   // In a lesson, the add buttons end the headings' lines.
@@ -80,6 +81,10 @@ function Cluster({ onOpenMessage, ...props }: ClusterFigureProps) {
             />
           )}
         </>
+      )}
+      {heartbeats && <HeartbeatDots routes={heartbeats.routes} interval_us={heartbeats.interval_us} />}
+      {heartbeats?.label && (
+        <FigureText {...heartbeats.label} text={['heartbeats']} size={13} anchor="middle" tone="message" />
       )}
       {scene.rows.map(
         (row, i) =>

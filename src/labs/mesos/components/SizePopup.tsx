@@ -1,3 +1,4 @@
+import { isRemovedByMesosLeader } from '../../../protocols/mesos/leader.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import {
   type ResourceKind,
@@ -5,10 +6,12 @@ import {
   resourceKindsOf,
   roundToThousandths,
 } from '../../../protocols/mesos/resources.ts'
-import { frameworkStateOf } from '../../../protocols/mesos/world.ts'
+import { findTaskRunningOnAgent } from '../../../protocols/mesos/state.ts'
+import { frameworkStateOf, hasLiveMesosNodeWhere } from '../../../protocols/mesos/world.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { Button } from '../../../ui/controls/Button.tsx'
 import { NumberStepper } from '../../../ui/controls/NumberStepper.tsx'
+import { ClockHold } from '../../../ui/hooks/ClockHold.tsx'
 import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { Popup } from '../../../ui/menus/Popup.tsx'
 import { LAST_STEP_CURSOR } from '../../showOutcome.ts'
@@ -53,6 +56,14 @@ export function SizePopup({ target: { node, tasks, box }, opened, textScale, sid
       (old) => setting.withAmount(old, kind, roundToThousandths(amount)),
       cursor > 0 && cursor >= length ? LAST_STEP_CURSOR : cursor,
     )
+  // A framework still believes that a task runs after the task's agent has crashed.
+  const isRunning = (task: string) =>
+    !isRemovedByMesosLeader(frame, node) &&
+    hasLiveMesosNodeWhere(
+      frame,
+      'agent',
+      (agent) => findTaskRunningOnAgent(agent, { framework: node, task }) !== undefined,
+    )
   const finish = (task: string) => {
     onClose()
     performAction({ do: 'finish', framework: node, task })
@@ -67,6 +78,7 @@ export function SizePopup({ target: { node, tasks, box }, opened, textScale, sid
       aria-label="Size"
       trigger={<FigureHtmlBox rect={box} className={styles.anchor} aria-hidden />}
     >
+      <ClockHold />
       <div className={styles.sizes} style={{ zoom: textScale }}>
         {settings.length === 0 && <p>This task’s size is part of a framework’s answer.</p>}
         {settings.map((setting) => {
@@ -84,9 +96,7 @@ export function SizePopup({ target: { node, tasks, box }, opened, textScale, sid
                   onChange={(amount) => resize(setting, kind, amount)}
                 />
               ))}
-              {other === undefined && framework?.tasks[name]?.state === 'running' && (
-                <Button onClick={() => finish(name)}>Finish now</Button>
-              )}
+              {other === undefined && isRunning(name) && <Button onClick={() => finish(name)}>Finish now</Button>}
             </div>
           )
         })}

@@ -1,6 +1,7 @@
 import { rollup } from 'd3-array'
+import type { Microseconds } from '../../../engine/kernel/time.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { distinctItems } from '../../../engine/text/collections.ts'
+import { distinctItems, findById } from '../../../engine/text/collections.ts'
 import { formatTruncatedNameList } from '../../../protocols/mesos/messages.ts'
 import type { Resources } from '../../../protocols/mesos/resources.ts'
 import { type AgentState, findTaskAttempt, type TaskLaunch } from '../../../protocols/mesos/state.ts'
@@ -38,10 +39,14 @@ export interface ExecutorShape {
   readonly state: 'planned' | 'new' | 'running'
 }
 
+export type TaskRunTimes = Readonly<Record<string, readonly [start_us: Microseconds, end_us: Microseconds]>>
+
 export interface AgentShape extends MesosNodeAppearance {
   readonly place: AgentLayout
   readonly cells: readonly ResourceCellGroup[]
   readonly executors: readonly ExecutorShape[] | undefined
+  /** The start and the end of each task that has a duration, by its label. Undefined if no progress is drawn. */
+  readonly runTimes?: TaskRunTimes | undefined
   /** Whether to name the tasks even if the executors are hidden. */
   readonly showsTasks: boolean
   /** Whether the sentence is about other agents. */
@@ -126,6 +131,17 @@ export function buildAgentContents(
       }
     }),
   }
+}
+
+export function findTaskRunTimes(world: MesosWorld, agent: string, identities: FrameworkStylesByName): TaskRunTimes {
+  const entries = (world.state(agent) as AgentState).tasks.flatMap(
+    ({ framework, task, job, duration_us, operation }) => {
+      if (duration_us === null) return []
+      const start_us = findById(world.operations, operation)?.invoked_us ?? 0
+      return [[formatMesosTaskLabel(identities.get(framework), task, job), [start_us, start_us + duration_us]] as const]
+    },
+  )
+  return Object.fromEntries(entries)
 }
 
 /** Returns a framework that reads input from an agent. A job names the file, so a framework with a job comes first. */

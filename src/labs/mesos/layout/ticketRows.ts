@@ -46,6 +46,13 @@ export interface OfferTicketRow {
   readonly isHighlighted: boolean
 }
 
+interface TicketRowOptions {
+  readonly highlightedAmounts: readonly string[]
+  readonly showsVerdicts: boolean
+  /** Whether a row notes the allocated resources and an unnoticed crash. The master's card of beliefs replaces these notes. */
+  readonly showsUsage: boolean
+}
+
 const MIN_OFFER_ROW_HEIGHT = 70
 
 const INACTIVE_AGENT_LABELS: Partial<Record<AgentTrackedByMaster['state'], string>> = {
@@ -60,7 +67,7 @@ export function buildOfferTicketRows(
   offered: ReadonlyMap<string, OfferedPart>,
   identities: FrameworkStylesByName,
   layout: MesosStageLayout,
-  { highlightedAmounts, showsVerdicts }: { highlightedAmounts: readonly string[]; showsVerdicts: boolean },
+  { highlightedAmounts, showsVerdicts, showsUsage }: TicketRowOptions,
 ): OfferTicketRow[] {
   const master = leadingMasterState(world)
   // A large cluster has one row for each framework's offer, if these rows fit.
@@ -96,10 +103,10 @@ export function buildOfferTicketRows(
     const offerNotes =
       part && groups.length > 1 && byReceiver.size > 1 ? [`Offered to ${part.framework}`, part.framework] : []
     // The master lists a crashed agent as free until it has missed enough reports.
-    const isOutdated = layout.hasRows && active.length > 0 && isNodeCrashed(world, group.join())
+    const isOutdated = showsUsage && layout.hasRows && active.length > 0 && isNodeCrashed(world, group.join())
     const isLeftOut = receivers.length > 0 && parts.length === 0 && active.length > 0
     const otherNotes = isLeftOut ? explainWhyNotOffered(master, group.join(), amount, receivers) : offerNotes
-    const tasks = offered.size === 0 ? active.flatMap(({ tasks }) => tasks) : []
+    const tasks = showsUsage && offered.size === 0 ? active.flatMap(({ tasks }) => tasks) : []
     const usage = [`Allocated: ${formatResourcesInWords(sumResources(tasks))}`]
     const unusedNotes =
       otherNotes.length === 0 && active.length > 0 && offered.size === 0 ? describeQuota(master) : otherNotes

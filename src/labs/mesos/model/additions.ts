@@ -1,7 +1,7 @@
 import { findFreeNumberedName } from '../../../protocols/mesos/freeNames.ts'
 import { copyResources, DEFAULT_TASK_SIZE } from '../../../protocols/mesos/resources.ts'
-import type { MesosActionInput } from '../../../protocols/mesos/scenario/config.ts'
-import { frameworkStateOf, type MesosWorld } from '../../../protocols/mesos/world.ts'
+import { MESOS_LIMITS, type MesosActionInput } from '../../../protocols/mesos/scenario/config.ts'
+import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import { doFrameworksTakeTurns } from '../toggles.ts'
 import { getMesosAgentsAndFrameworks } from './participants.ts'
 
@@ -11,6 +11,10 @@ const DEFAULT_TASK_DURATION_s = 5
 
 const findFreeFrameworkName = (world: MesosWorld): string =>
   FRAMEWORK_NAMES.find((name) => world.status(name) === undefined) ?? findFreeNumberedName(world, 'F')
+
+/** Removed frameworks count toward the limit too. */
+export const canAddMesosFramework = (world: MesosWorld): boolean =>
+  mesosNodesWithRole(world, 'framework').length < MESOS_LIMITS.frameworks
 
 /** The new agent is as large as the last agent. */
 export function createAddAgentAction(world: MesosWorld): MesosActionInput {

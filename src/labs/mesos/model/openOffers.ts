@@ -1,6 +1,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { idsOfItems } from '../../../engine/text/collections.ts'
 import { listAnswerableOffers } from '../../../protocols/mesos/answerableOffers.ts'
+import { isRemovedByMesosLeader } from '../../../protocols/mesos/leader.ts'
 import { type Resources, sumOfferedResourcesByAgent } from '../../../protocols/mesos/resources.ts'
 import type { FrameworkTask, ReceivedOffer } from '../../../protocols/mesos/state.ts'
 import { type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
@@ -30,7 +31,7 @@ export function getUnansweredOffers(world: MesosWorld, framework: string): reado
 export function findOffersOpenToUser(world: MesosWorld): OfferOpenToUser[] {
   return mesosNodesWithRole(world, 'framework').flatMap(([framework, state]) => {
     const offers = listAnswerableOffers(world, framework)
-    if (offers.length === 0) return []
+    if (offers.length === 0 || isRemovedByMesosLeader(world, framework)) return []
     const isInFlight = state.offers.length === 0
     return {
       framework,

@@ -1,4 +1,5 @@
-import { initialLeadingMasterState, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
+import { initialLeadingMasterState, isRemovedByMesosLeader, mesosLeaderOf } from '../../../protocols/mesos/leader.ts'
 import { frameworkStateOf, type MesosWorld, mesosNodesWithRole } from '../../../protocols/mesos/world.ts'
 import type { MesosAgentsAndFrameworks } from '../layout/stageLayout.ts'
 import { listMesosToggles } from '../toggles.ts'
@@ -14,6 +15,10 @@ export function getMesosAgentsAndFrameworks(world: MesosWorld): MesosAgentsAndFr
   const standbys = initialLeadingMasterState(world).masters.filter((name) => name !== mesosLeaderOf(world))
   return { frameworks, tasks, agents, standbys }
 }
+
+/** A node that the master has removed is still up until the master's message arrives. */
+export const acceptsMesosActions = (world: MesosWorld, node: string): boolean =>
+  isNodeUp(world, node) && !isRemovedByMesosLeader(world, node)
 
 /** Returns the first framework whose offers the user answers, or undefined if there is none. */
 export const findUserControlledFramework = (world: MesosWorld): string | undefined =>

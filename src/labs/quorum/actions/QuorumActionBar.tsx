@@ -27,7 +27,7 @@ import { createPartitionEntry } from '../../../ui/stage/faultEntries.ts'
 import { getLabeledPartitionSides } from '../model/partitionSides.ts'
 import { openQuorumSliders } from '../sliders/sliderRun.ts'
 import { useQuorumRun } from '../typedRun.ts'
-import { suggestQuorumRequest } from './requestActions.ts'
+import { replaceCrashedClient, suggestQuorumRequest } from './requestActions.ts'
 import { useIsDrawingPartition } from './useIsDrawingPartition.ts'
 
 const DEFAULT_LEVEL = 'default'
@@ -92,7 +92,8 @@ export function QuorumActionBar() {
     showErrorNotice(`Cannot run ${action.do}()`, formatErrorSentences(errors), { clearsOnStep: true })
     return false
   }
-  const partition = createPartitionEntry(frame, config.nodes.slice(Math.ceil(config.nodes.length / 2)), {
+  const smallerHalf = config.nodes.slice(-Math.max(1, Math.floor(config.nodes.length / 2)))
+  const partition = createPartitionEntry(frame, smallerHalf, {
     prompt: 'Select the nodes on one side of the partition, or draw a line between nodes',
     healHint: 'End the partition, so that all nodes can communicate again',
     submitLabel: () => 'Partition',
@@ -115,7 +116,7 @@ export function QuorumActionBar() {
           label: 'Write a value',
           submitLabel: () => 'Write',
           fields: [
-            textField('client', 'Client', writer),
+            textField('client', 'Client', replaceCrashedClient(frame, writer)),
             ...sides,
             textField('key', 'Key', key),
             textField('value', 'Value', value),
@@ -128,7 +129,7 @@ export function QuorumActionBar() {
           label: 'Read a key',
           submitLabel: () => 'Read',
           fields: [
-            textField('client', 'Client', reader),
+            textField('client', 'Client', replaceCrashedClient(frame, reader)),
             ...sides,
             textField('key', 'Key', key),
             ...createQuorumSizeFormFields('r', config),

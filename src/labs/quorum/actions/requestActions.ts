@@ -7,7 +7,7 @@ import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { displayedOperationsAt } from '../model/displayedOperations.ts'
 import { findClientsThatRun, getInitiallyDisplayedKey } from '../model/participants.ts'
-import { isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
+import { asQuorumReplicaState, isQuorumPut, quorumClientsOf, quorumOperationsOf } from '../model/typedFrame.ts'
 
 /** Returns the key, the clients and the value that the next write or read uses, unless the user enters others. */
 export function suggestQuorumRequest(frame: Frame, { config, actions }: QuorumScenario) {
@@ -26,6 +26,19 @@ export function suggestQuorumRequest(frame: Frame, { config, actions }: QuorumSc
     reader: shown.get?.client ?? clients.findLast((name) => !writers.has(name)) ?? 'reader',
     value: `v${number}`,
   }
+}
+
+/** A client that does not exist yet starts with its first request. */
+const canSendRequests = (frame: Frame, client: QuorumNodeName): boolean =>
+  frame.status(client) === undefined || isNodeUp(frame, client)
+
+/** Returns the client or, if it has crashed, a client with a numbered name, such as "writer2". */
+export function replaceCrashedClient(frame: Frame, client: QuorumNodeName): QuorumNodeName {
+  const stem = client.replace(/\d+$/, '')
+  let name = client
+  for (let number = 2; !canSendRequests(frame, name) || asQuorumReplicaState(frame.state(name)); number++)
+    name = `${stem}${number}`
+  return name
 }
 
 /** Returns the write and the read of the displayed key that one click on a running client or replica starts. */
@@ -49,10 +62,10 @@ export function buildQuorumRequestItems(node: QuorumNodeName, frame: Frame, scen
     `Client ${reader} reads key ${key}${asksReplica ? `, and asks replica ${node} first` : ''}`,
     { do: 'get', client: reader, key, ...(asksReplica && { from: [node] }) },
   )
-  // A client that does not exist yet starts with its first request.
-  const canSend = (client: QuorumNodeName) => frame.status(client) === undefined || isNodeUp(frame, client)
-  return [...(canSend(writer) ? [write] : []), ...(canSend(reader) ? [read] : [])].map((item) => ({
-    ...item,
-    isPrimary: true,
-  }))
+  return [...(canSendRequests(frame, writer) ? [write] : []), ...(canSendRequests(frame, reader) ? [read] : [])].map(
+    (item) => ({
+      ...item,
+      isPrimary: true,
+    }),
+  )
 }

@@ -5,6 +5,7 @@ import { formatSvgPoint, type Point } from '../../../scene/graphics/geometry.ts'
 import { paintLine } from '../../../scene/graphics/tones.ts'
 import { performAction } from '../../../store/session/performAction.ts'
 import { getPointerPosition } from '../../../ui/dom/pointerPosition.ts'
+import { ClockHold } from '../../../ui/hooks/ClockHold.tsx'
 import { FigureSpaceContext } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { useIsDrawingPartition } from '../actions/useIsDrawingPartition.ts'
 import { splitNodesByLine } from '../layout/splitByLine.ts'
@@ -43,6 +44,7 @@ export function PartitionDrawingOverlay({ layout, frame }: { layout: QuorumStage
       onPointerUp={(event) => finish(pointOf(event))}
       onPointerCancel={() => setLine(undefined)}
     >
+      <ClockHold />
       {line && (
         <svg aria-hidden="true">
           <path

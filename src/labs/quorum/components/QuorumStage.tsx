@@ -1,5 +1,8 @@
+import { useMemo } from 'react'
+import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
+import { useNodeOfCard } from '../../../ui/beliefs/beliefContext.ts'
 import { LoadingBoundary } from '../../../ui/LoadingBoundary.tsx'
 import { lazyComponent } from '../../../ui/lazyComponent.ts'
 import { FigureHtmlBox } from '../../../ui/marks/FigureHtmlBox.tsx'
@@ -32,14 +35,17 @@ export function QuorumStage() {
 function Stage({ opened }: { opened: QuorumRun }) {
   const [frame, moment] = useOutcomeMoment(opened)
   const stage = useStage(QUORUM_TOGGLES)
-  const input = useSceneInput(opened, stage, frame)
+  const commonInput = useSceneInput(opened, stage, frame)
+  const hasBeliefCard = useNodeOfCard() !== undefined
+  const input = useMemo(() => ({ ...commonInput, hasBeliefCard }), [commonInput, hasBeliefCard])
   const scene = useScene(stage, buildQuorumScene, input)
   const { shapes, shown, comparison, aside } = scene
   const { config, toggles } = input
   const ids = frame.addresses
   const placed = shapes.replicasOfKey
+  const canReadAgain = shown.get !== undefined && isNodeUp(opened.frame, shown.get.client)
   const drag =
-    scene.canMoveReadQuorum && placed && !stage.toggles.table
+    scene.canMoveReadQuorum && canReadAgain && placed && !stage.toggles.table
       ? createReadQuorumDragBehavior(shown, placed, shapes.layout)
       : undefined
   return (

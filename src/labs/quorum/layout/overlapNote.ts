@@ -1,4 +1,5 @@
 import { findOperationById } from '../../../engine/kernel/world.ts'
+import { isBefore } from '../../../protocols/quorum/invariants/checkOperation.ts'
 import type { QuorumNodeName } from '../../../protocols/quorum/messages.ts'
 import { hasVersionOrNewer, isSamePut, listVersions } from '../../../protocols/quorum/versions.ts'
 import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitText.ts'
@@ -8,7 +9,7 @@ import { findWriteMissedByRead } from '../model/missedPut.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
 import { findClientCard, replicaCellOf } from './stageLayout.ts'
 
-const NOTE = { height: 22, padding: 9, gap: 10, regionPadding: 24 } as const
+const NOTE = { height: 22, padding: 9, gap: 10, regionPadding: 24, dragHandle: 16 } as const
 
 interface OverlapVerdict {
   /** `failed` explains a wrong result, and `neutral` says that the overlap did not decide the result. */
@@ -29,7 +30,7 @@ export function layOutOverlapNote(scene: QuorumDrawingContext, label: PixelRect)
   const towardCenter = x > stageWidth / 2 ? -1 : 1
   // Beside the label, the note lies outside the quorum's region if there is space.
   const card = findClientCard(scene.layout, scene.shown.get?.client ?? '', 'read')
-  const clearedWidths = [(card?.width ?? 0) + 2 * NOTE.regionPadding, label.width]
+  const clearedWidths = [(card?.width ?? 0) + 2 * NOTE.regionPadding, label.width + 2 * NOTE.dragHandle, label.width]
   return clearedWidths
     .flatMap((cleared) => verdict.texts.map((text) => ({ text, cleared })))
     .map(({ text, cleared }) => {
@@ -52,7 +53,7 @@ function describeOverlap({ frame, shown, participants, toggles }: QuorumDrawingC
   const missed = findWriteMissedByRead(frame, get)
   const source = get.answers.find(({ copy }) => hasVersionOrNewer(copy, put.version))
   const [write, read] = [put, get].map(({ id }) => findOperationById(frame.operations, id))
-  const isConcurrent = (write?.returned_us ?? 0) > (read?.invoked_us ?? 0)
+  const isConcurrent = write !== undefined && read !== undefined && !isBefore(write, read)
   if (!toggles.captions) return shared ? undefined : { tone: missed ? 'failed' : 'neutral', texts: ['No overlap'] }
   // The quorums of the displayed put explain nothing about a read that missed an earlier put.
   if (missed && missed.id !== put.id) return undefined

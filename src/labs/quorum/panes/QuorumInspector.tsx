@@ -1,8 +1,4 @@
-import { findOperationById } from '../../../engine/kernel/world.ts'
-import type { Frame } from '../../../engine/record/frame.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
-import { formatQuorumProgress } from '../../../narration/quorum/phrases.ts'
-import type { QuorumGetResult, QuorumOperationState } from '../../../protocols/quorum/messages.ts'
 import {
   formatReplicaValue,
   type QuorumClientState,
@@ -10,7 +6,6 @@ import {
   type QuorumReplicaState,
 } from '../../../protocols/quorum/messages.ts'
 import { haveSameVersions, listVersions, type ReplicaValue } from '../../../protocols/quorum/versions.ts'
-import { firstRepliesFormingQuorum, sendersOfReplies } from '../../../protocols/quorum/votes.ts'
 import { findFieldChangeInCurrentStep, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
 import { truncateLabel } from '../../../scene/graphics/fitText.ts'
 import { useIsNodeSelected } from '../../../store/view.ts'
@@ -21,8 +16,7 @@ import { ValueDiff } from '../../../ui/panes/ValueDiff.tsx'
 import { buildQuorumNodeMenu } from '../actions/nodeActions.ts'
 import { MerkleTrees } from '../merkle/MerkleTrees.tsx'
 import { merkleComparisonAt } from '../merkle/merkleComparison.ts'
-import { findWriteMissedByRead, formatStaleReadReason } from '../model/missedPut.ts'
-import { formatGetResult, formatPutStatus, formatWriteVersion } from '../text.ts'
+import { formatWriteVersion } from '../text.ts'
 import { useQuorumRun } from '../typedRun.ts'
 
 /** Shows the state of one replica or client before and after the current event. */
@@ -53,7 +47,7 @@ export function QuorumInspector() {
           change={findFieldChangeInCurrentStep(getDisplayedStepDetails(frame), name, 'copies')}
         />
       ) : (
-        <ClientFields state={state} frame={frame} />
+        <ClientFields state={state} />
       )}
     </NodeInspector>
   )
@@ -61,7 +55,7 @@ export function QuorumInspector() {
 
 /** The number of items from the node's menu that also appear here as buttons. */
 const MAX_BUTTONS = 2
-/** The pane lists at most this many keys, hints or operations, so that it does not become too tall. */
+/** The pane lists at most this many keys or hints, so that it does not become too tall. */
 const MAX_LISTED_ITEMS = 2
 
 const MutedField = ({ text, ...field }: Record<'title' | 'name' | 'text', string>) => (
@@ -140,36 +134,11 @@ function ReplicaFields({
   )
 }
 
-function ClientFields({ state, frame }: { state: QuorumClientState; frame: Frame }) {
-  const listed = state.operations.slice(-MAX_LISTED_ITEMS).reverse()
+/** A client's requests are on its belief card. */
+function ClientFields({ state: { skew_us } }: { state: QuorumClientState }) {
   return (
-    <>
-      {listed.map((item) => (
-        <InspectorField key={item.id} title={`${item.do}(${truncateLabel(item.key, 7)})`} name={`operation ${item.id}`}>
-          <OperationOutcome operation={item} frame={frame} />
-        </InspectorField>
-      ))}
-      {listed.length === 0 && <MutedField title="Operations" name="operations" text="none" />}
-      {state.skew_us !== 0 && (
-        <InspectorField title="Clock" name="clock">
-          {Math.abs(state.skew_us) / 1000} ms {state.skew_us > 0 ? 'ahead' : 'behind'}
-        </InspectorField>
-      )}
-    </>
+    <InspectorField title="Clock" name="clock">
+      {skew_us === 0 ? 'correct' : `${Math.abs(skew_us) / 1000} ms ${skew_us > 0 ? 'ahead' : 'behind'}`}
+    </InspectorField>
   )
-}
-
-function OperationOutcome({ operation, frame }: { operation: QuorumOperationState; frame: Frame }) {
-  const isPut = operation.do === 'put'
-
-  const senders = isPut ? operation.acks : sendersOfReplies(firstRepliesFormingQuorum(operation.answers, operation))
-  const waiting = formatQuorumProgress(senders, operation, isPut ? 'ack' : 'answer')
-  if (operation.status === 'pending') return <span>{waiting}</span>
-  const result = findOperationById(frame.operations, operation.id)?.result as QuorumGetResult | undefined
-  const text = isPut ? formatPutStatus(operation.status) : formatGetResult(operation.status, result?.copy)
-  const missed = isPut ? undefined : findWriteMissedByRead(frame, operation)
-  const replies = isPut
-    ? `${truncateLabel(operation.value, 10)}, ${formatCount(operation.acks.length, 'ack')}`
-    : formatCount(operation.answers.length, 'response')
-  return <ValueWithDetail value={text} detail={missed ? `stale: ${formatStaleReadReason(missed)}` : replies} />
 }

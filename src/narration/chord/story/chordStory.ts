@@ -22,7 +22,6 @@ import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
 import { type FinishedChordRun, surveyChordRun } from './chordRun.ts'
 import { chooseJoinKeySteps } from './joinKeySteps.ts'
 import { measureChordJoins } from './joinValues.ts'
-import { assignLastActionToRing, isRingBuiltByUser, measureLastChordAction } from './lastAction.ts'
 import { measureChordFingers, measureChordSuccessRate, measureSecondChordAnswers } from './lookupValues.ts'
 import { measureChordRing, measureOutdatedChordPointers } from './ringValues.ts'
 import { measureMachineLoad, measureMisplacedChordKeys, measureMovedChordKeys } from './storageValues.ts'
@@ -101,8 +100,7 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
     ...measureDhtKeyDamage(run, (key) => findKeyOwner(key, allIds)),
     measureMisplacedChordKeys(survey),
   ])
-  const values: DhtValue[] = [
-    ...measureLastChordAction(survey, ring),
+  return [
     ...measureMachineLoad(run),
     ...measureSecondChordAnswers(run),
     ...results,
@@ -125,7 +123,6 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
           : undefined,
     })),
   ]
-  return assignLastActionToRing(run, values)
 }
 
 function relabelKeptSuccessor({ recording }: FinishedChordRun, keyStep: StoryStep): StoryStep {
@@ -150,7 +147,8 @@ function explainDeadSuccessor({ recording }: FinishedChordRun, keyStep: StorySte
 
 function chooseChordKeySteps(run: FinishedChordRun): StoryStep[] {
   const stages = chooseJoinKeySteps(run)
-  const since = isRingBuiltByUser(run) ? run.changes.at(-1)?.step.index : undefined
+  // Without an original run to compare with, the key steps explain the latest action.
+  const since = run.originalScenario === undefined ? run.changes.at(-1)?.step.index : undefined
   const labels = stages.some(({ step }) => step >= (since ?? 0)) ? LABELS_BESIDE_JOIN_STAGES : KEY_STEP_LABELS
   const others = chooseDhtKeySteps(
     run,

@@ -80,7 +80,7 @@ function explainFailure(context: RequestContext, timeouts: readonly DhtTimeout[]
 }
 
 /** Whether a request has ended at a replica of a key whose owner is down. */
-export function isAnsweredByReplica(
+function isAnsweredByReplica(
   { recording }: FinishedDhtRun,
   rules: DhtStoryRules,
   { key, endStep }: DhtRequest,

@@ -1,10 +1,9 @@
 import { mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import { NAMENODE } from '../../../protocols/mapreduce/state.ts'
-import { isBuiltByUser } from '../../story/finishedRun.ts'
 import { countReading } from '../../story/outcome.ts'
+import { measureLastAddedDatanode } from './addedDatanode.ts'
 import { listHdfsFileRequests } from './fileRequests.ts'
 import { type FinishedHdfsRun, type HdfsValue, listBlocksByLiveReplicas } from './hdfsRun.ts'
-import { measureLastClusterChange } from './lastChange.ts'
 import {
   measureHdfsBalancer,
   measureHdfsRepair,
@@ -26,15 +25,6 @@ import {
 const MAX_LISTED_BLOCKS_PER_FILE = 16
 
 const rank = ({ isBad, isNotable }: HdfsValue): number => (isBad ? 0 : isNotable ? 1 : 2)
-
-/** In the user's own system, the sentence states the result of the last action and any lost data. */
-function withOnlyLastActionTold(run: FinishedHdfsRun, values: HdfsValue[]): HdfsValue[] {
-  const last = run.changes.at(-1)?.step.action
-  if (!isBuiltByUser(run) || !values.some(({ request }) => request === last)) return values
-  return values.map(({ explain, ...value }) =>
-    explain && (value.request === last || value.about === 'data') ? { ...value, explain } : value,
-  )
-}
 
 export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly HdfsValue[]): HdfsValue[] {
   const requests = listHdfsFileRequests(run)
@@ -80,11 +70,8 @@ export function measureHdfsOutcome(run: FinishedHdfsRun, invariants: readonly Hd
     { ...countBlocks(blocks), request: requests.findLast(({ command }) => command.do === 'write')?.actionIndex },
     measureRackTolerance(run, blocks),
     ...measureMovesByTarget(run, balancer[0]?.request),
-    ...measureLastClusterChange(run),
+    ...measureLastAddedDatanode(run),
     ...replicas,
   ]
-  return withOnlyLastActionTold(
-    run,
-    values.sort((a, b) => rank(a) - rank(b)),
-  )
+  return values.sort((a, b) => rank(a) - rank(b))
 }

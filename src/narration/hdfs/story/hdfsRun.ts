@@ -68,7 +68,7 @@ export const datanodesInSentence = (names: readonly string[]): Sentence =>
 /** Says where the replicas of a block are, such as "the only replica of blk_1 is on w1". */
 export function describeReplicaLocations({ id, replicas }: BlockInfo): Sentence {
   if (replicas.length === 0) return say`no datanode has reported a replica of ${id}`
-  return say`${replicas.length === 1 ? `the only replica of ${id} is` : `all replicas of ${id} are`} on ${datanodesInSentence(replicas)}`
+  return say`${replicas.length === 1 ? `the only replica of ${id} is` : `all replicas of ${id} are`} on ${nodesInSentence(replicas)}`
 }
 
 export const listHdfsMessages = <Kind extends HdfsMessage['kind']>(

@@ -24,22 +24,12 @@ import {
   listHdfsMessages,
 } from './hdfsRun.ts'
 
-/** Returns the replicas that re-replication has delivered after the step `since`. The balancer's moves are not among them. */
-export const listRepairCopies = ({ recording }: FinishedHdfsRun, since = 0) =>
+/** Returns the replicas that re-replication has delivered. The balancer's moves are not among them. */
+const listRepairCopies = ({ recording }: FinishedHdfsRun) =>
   listHdfsMessages(recording.messages, 'replica').filter(
     ({ message, lost, endStep, copyOf }) =>
-      !message.moves && !lost && endStep > since && endStep <= recording.length && copyOf === undefined,
+      !message.moves && !lost && endStep <= recording.length && copyOf === undefined,
   )
-
-export function listMarkedDatanodes(
-  { recording }: FinishedHdfsRun,
-  kind: 'markDead' | 'markAlive',
-  from: number,
-  to: number,
-): string[] {
-  const marks = filterByKind(recording.milestones, kind).filter(({ step }) => step > from && step <= to)
-  return distinctItems(marks.flatMap(({ args }) => args.map(String))).sort()
-}
 
 /** Says how missing replicas came back: with their datanode if its return is a cause, and otherwise as new copies. */
 export function describeHdfsRepair(run: FinishedHdfsRun, causes: readonly HdfsCause[]): RunEvent[] {

@@ -48,7 +48,7 @@ export function measureNamenodeAccess({ end }: FinishedHdfsRun): HdfsValue {
   }
 }
 
-export function explainUnreadableBlocks({ end }: FinishedHdfsRun, unreadable: Blocks): ValueExplanation | undefined {
+function explainUnreadableBlocks({ end }: FinishedHdfsRun, unreadable: Blocks): ValueExplanation | undefined {
   const [first] = unreadable
   if (first === undefined) return undefined
   if (!isNodeUp(end, NAMENODE)) return { kind: 'namenodeUnavailable', outcome: 'No file can be read' }
@@ -117,7 +117,7 @@ function explainMissingRepair({ end }: FinishedHdfsRun, { live }: BlockWithLiveR
     : say`only ${formatCount(length, 'datanode is', 'datanodes are')} live, and a datanode stores a block at most once`
 }
 
-export function explainUnderReplication(run: FinishedHdfsRun, blocks: Blocks): ValueExplanation | undefined {
+function explainUnderReplication(run: FinishedHdfsRun, blocks: Blocks): ValueExplanation | undefined {
   const { replication } = run.scenario.config
   const lacking = blocks.filter(({ live }) => live.length < replication)
   return (

@@ -77,6 +77,11 @@ function describeAssignment(
   const newReplicas = split
     ? listReplicas(recording.frame(assignment.sentStep), split).filter((name) => !hosts.includes(name))
     : []
+  const isNewReplica = newReplicas.includes(attempt.worker)
+  const byUser =
+    attempt.masterChoice === undefined
+      ? undefined
+      : findUserPlacement(recording.frame(assignment.sentStep), job, message.task, attempt)
   return {
     id,
     kind,
@@ -86,11 +91,8 @@ function describeAssignment(
     assignment,
     purpose: attempt.backup ? 'backup' : older.length > 0 ? 'retry' : 'first',
     previous: older.findLast(({ state }) => state !== 'killed') ?? older.at(-1),
-    read: newReplicas.includes(attempt.worker) ? 'newReplica' : classifyRead(after, attempt),
-    byUser:
-      attempt.masterChoice !== undefined
-        ? findUserPlacement(recording.frame(assignment.sentStep), job, message.task, attempt)
-        : undefined,
+    read: isNewReplica ? 'newReplica' : classifyRead(after, attempt),
+    byUser: byUser && isNewReplica ? { ...byUser, isLocal: true } : byUser,
     hasNewReplicas: newReplicas.length > 0,
     runningTasks: listEarlierAttempts(job, id, [...(tracked?.maps ?? []), ...(tracked?.reduces ?? [])]).length,
     skipped: (attempt.masterChoice === undefined ? hosts : []).map((worker) => ({

@@ -37,7 +37,7 @@ export function noteLaterCrash(placement: UserPlacement, isUpNow: (worker: strin
   return masterChoice === null || isUpNow(masterChoice) ? placement : { crashOfMasterChoice: 'later', ...placement }
 }
 
-function describeChoiceOfMaster({
+export function describeChoiceOfMaster({
   worker,
   isLocal,
   masterChoice,

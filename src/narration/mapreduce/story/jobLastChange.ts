@@ -1,11 +1,9 @@
 // The result of the user's last gesture, if the job's status and time would not show it.
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { areEqualAsJson } from '../../../engine/record/difference.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { capitalize } from '../../../engine/text/plural.ts'
-import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
-import { isBlankScenarioName, isBuildScenarioName } from '../../story/finishedRun.ts'
+import { isBlankScenarioName } from '../../story/finishedRun.ts'
 import { findJobEnd } from '../../story/jobFaults.ts'
 import { textReading } from '../../story/outcome.ts'
 import { formatMapReduceTasks } from '../jobPhrases.ts'
@@ -42,10 +40,6 @@ function describeAddedWorker(run: FinishedJobRun, node: Address, isAfterJob: boo
   const tasks = summarizeJobRun(run)
     .jobs.flatMap(({ maps, reduces }) => [...maps, ...reduces])
     .filter(({ attempts }) => attempts.some(({ worker }) => worker === node))
-  if (tasks.length === 0 && isAfterJob && isBuildScenarioName(run.scenario.basedOn))
-    return {
-      outcome: `The new worker ${node} is idle. Drag a map task onto it to run the job again`,
-    }
   if (tasks.length === 0)
     return {
       outcome: `The new worker ${node} gets no task`,
@@ -81,22 +75,6 @@ function describeLastAction(run: FinishedJobRun, isOutputSafe: boolean): JobStat
   }
 }
 
-/** "Build your own" opens with the machines, so its first sentence is about the master's placements. */
-function describeOpeningPlacements({
-  scenario,
-  builtIn,
-  changes,
-  recording,
-}: FinishedJobRun): JobStatement | undefined {
-  if (!isBuildScenarioName(scenario.basedOn) || changes.length > 0) return undefined
-  const maps = listTaskPlacements(recording).filter(({ kind }) => kind === 'map')
-  if (!areEqualAsJson(scenario.config, builtIn?.config) || maps.some(({ read }) => read !== 'local')) return undefined
-  return {
-    outcome: `The map tasks ran on ${formatTruncatedList(distinctItems(maps.map(({ worker }) => worker)))}`,
-    detail: ['the master placed each task on a worker that stores its split, so no input crossed the network'],
-  }
-}
-
 export function measureLastChangeOfJob(run: FinishedJobRun, isOutputSafe: boolean): JobValue[] {
   const { action, step } = run.changes.at(-1) ?? {}
   const createValue = (id: string, label: string, text: string, statement: JobStatement): JobValue => ({
@@ -115,8 +93,6 @@ export function measureLastChangeOfJob(run: FinishedJobRun, isOutputSafe: boolea
       createValue(`placement:${task}`, `Your choice for map task ${task}`, worker, explainUserPlacement(placement)),
     ]
   }
-  const opening = describeOpeningPlacements(run)
-  if (opening) return [createValue('placements', 'Map tasks', 'All local', opening)]
   const statement = describeLastAction(run, isOutputSafe)
   if (statement === undefined || action === undefined || step?.action === undefined) return []
   const text = `${ACTION_NOUNS[action.do]} of ${step.node}`

@@ -1,6 +1,9 @@
-import { isNodeCrashed } from '../../../engine/kernel/world.ts'
+import { isNodeCrashed, isNodeUp } from '../../../engine/kernel/world.ts'
 import type { BlockedWorkExplanation } from '../../../engine/run/protocol.ts'
+import { canReachMaster, mapReduceClusterOf } from '../../../protocols/mapreduce/cluster.ts'
 import type { MapReduceConfig } from '../../../protocols/mapreduce/config.ts'
+import type { MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
+import { MAPREDUCE_MASTER } from '../../../protocols/mapreduce/state.ts'
 import { rootCauseOfFailure } from '../../../protocols/mapreduce/text/failures.ts'
 import { formatTruncatedList } from '../../../protocols/mapreduce/text/phrases.ts'
 import { suggestRemedyForJob } from '../../story/jobFaults.ts'
@@ -47,10 +50,22 @@ function suggestAccessToOutput(
     : { question: 'Does the client learn that the job has finished?', measure: 'clientNotified', ...stuck.remedy }
 }
 
+/** After a partition has healed, a worker that is marked dead registers again when its own timeout ends. */
+function findSecondsUntilRegistration({ end, changes }: FinishedJobRun): number | undefined {
+  if (changes.length === 0 || end.last?.kind === 'advance' || !isNodeUp(end, MAPREDUCE_MASTER)) return undefined
+  const { master } = mapReduceClusterOf(end)
+  const dueTimes_us = end.timers.flatMap(({ node, timer, dueAt_us }) => {
+    const isMissed = master.workers[node]?.alive !== true && canReachMaster(end, String(node))
+    return (timer as MapReduceTimer).kind === 'silence' && isMissed ? dueAt_us : []
+  })
+  return dueTimes_us.length > 0 ? Math.floor((Math.max(...dueTimes_us) - end.now_us) / 1e6) + 1 : undefined
+}
+
 /** The story of a run that has a MapReduce job. */
 export const mapReduceJobStory: LabStory<FinishedJobRun> = {
   keySteps: chooseKeyStepsOfJob,
   outcome: measureOutcomeOfJob,
+  secondsUntilConsequence: findSecondsUntilRegistration,
   suggest(run) {
     const { client, isDone, counters } = summarizeJobRun(run)
     const { combiner } = run.scenario.config

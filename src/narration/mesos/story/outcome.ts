@@ -15,7 +15,6 @@ import { countReading, formatOutcomeTime, formatReading, textReading } from '../
 import { eventAt } from '../../story/storyParts.ts'
 import { measureStuckMesosTasks, measureUnreportedMesosTasks } from './failureValues.ts'
 import { compareMesosTaskStart, explainLostMesosTask } from './faultEffects.ts'
-import { withResultOfLastMesosAction } from './lastAction.ts'
 import { explainMesosAllocation, explainMesosTaskStart, explainRemoteMesosTask } from './scheduling.ts'
 import {
   type FinishedMesosRun,
@@ -114,7 +113,7 @@ export function listMesosOutcomeValues(run: FinishedMesosRun, invariants: readon
       }),
     },
   ]
-  return withResultOfLastMesosAction(run, values).map((value) => withView(run, value))
+  return values.map((value) => withView(run, value))
 }
 
 /** Adds the figure's view, and highlights the nodes that the conclusion names. */

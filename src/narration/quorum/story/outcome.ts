@@ -6,12 +6,10 @@ import { sentenceToText } from '../../../engine/record/stepNote.ts'
 import { formatCount } from '../../../engine/text/plural.ts'
 import { FAULT_ACTIONS } from '../../causes/faultActions.ts'
 import { joinSentences, say } from '../../sentence.ts'
-import { isBuildScenarioName } from '../../story/finishedRun.ts'
 import type { ValueExplanation } from '../../story/labStory.ts'
 import { countReading, findOutcomeValue } from '../../story/outcome.ts'
 import { inspectLatestKey, measureReplicasOfKeys } from './finalState.ts'
 import type { FinishedQuorumRun, QuorumValue } from './finding.ts'
-import { focusOnLastQuorumAction } from './lastChange.ts'
 import { measureQuorumRequests, QUORUM_REQUEST_TERMS, type QuorumRequestValue } from './requestValues.ts'
 import { listQuorumRisks } from './risks.ts'
 
@@ -22,11 +20,6 @@ const NO_REQUESTS: ValueExplanation = {
 }
 
 export function measureQuorumOutcome(run: FinishedQuorumRun, invariants: readonly QuorumValue[]): QuorumValue[] {
-  const values = measureWholeRun(run, invariants)
-  return isBuildScenarioName(run.scenario.basedOn) ? focusOnLastQuorumAction(run, values) : values
-}
-
-function measureWholeRun(run: FinishedQuorumRun, invariants: readonly QuorumValue[]): QuorumValue[] {
   const requests = measureQuorumRequests(run, !findOutcomeValue(invariants, 'invariant:Linearizable')?.isBad)
   const last = requests.findLast(({ verb }) => verb !== 'put') ?? requests.at(-1)
   const good = [...new Set([...(last ? [last] : []), ...requests])].filter(

@@ -46,7 +46,10 @@ export const successorListLesson: SystemLesson<PracticeRing> = {
           ...listHolders.map((node): ChordActionInput => ({ do: 'stabilize', node })),
         ],
         narrate: (recording) =>
-          narrate(ring, crashed, listHolders, recording).map((keyStep) => ({ ...keyStep, show: { lists: true } })),
+          narrate(ring, crashed, listHolders, recording).map((keyStep) => ({
+            ...keyStep,
+            show: { lists: true, ...keyStep.show },
+          })),
       },
     )
   },
@@ -77,6 +80,14 @@ function narrate(
       label: `Node ${crashed} crashes`,
       claim: `Node [${crashed}] crashes. The ring stays connected, because the *successor list* of node [${predecessor}] also holds ${formatIdsWithNoun('node', oldList.slice(1))}.`,
       check: [{ path: `nodes.${crashed}.alive`, equals: false }, oldListCheck],
+      show: { beliefs: true },
+    },
+    {
+      step: recording.messages.find(({ from, to }) => from === predecessor && to === crashed)?.endStep as number,
+      label: `Node ${predecessor} waits`,
+      claim: `Node [${predecessor}] *still believes* that node [${crashed}] is its successor. It can notice the crash only when its request times out.`,
+      check: [oldListCheck],
+      show: { beliefs: true },
     },
     ...listHolders.map((node, i): NumberedKeyStep => {
       const list = listNodesAfter(repaired, node, length)

@@ -26,21 +26,24 @@ export function dueHeartbeatCommands(
   event: MapReduceMessage | MapReduceTimer,
   { config }: MapReduceScenario,
 ): KernelInstruction<MapReduceCommand>[] | undefined {
-  const mayBeDue =
-    event.kind === 'tick' || ((event.kind === 'datanodeTick' || event.kind === 'heartbeat') && !isMasterPinging(world))
+  const isTick = event.kind === 'tick' || event.kind === 'idleTick'
+  const mayBeDue = isTick || ((event.kind === 'datanodeTick' || event.kind === 'heartbeat') && !isMasterPinging(world))
   if (!mayBeDue || config.input === undefined || !isNodeUp(world, NAMENODE)) return undefined
   // Datanodes that send block reports have their own timers.
   if ((world.state(NAMENODE) as NamenodeState).isOnDemand) return undefined
   const cluster = mapReduceClusterOf(world)
-  const due =
-    event.kind === 'tick'
-      ? findDatanodesThatMissedPing(world, cluster)
-      : findDatanodesDueAfterPings(world, cluster, toleratedMissedHeartbeats(config))
-  return due.map((name) => createCommandInstruction(name, { do: 'heartbeat' }))
+  const due = isTick
+    ? findDatanodesThatMissedPing(world, cluster, event.kind === 'idleTick')
+    : findDatanodesDueAfterPings(world, cluster, toleratedMissedHeartbeats(config))
+  const command: MapReduceCommand = { do: 'heartbeat', ...(event.kind === 'idleTick' && { isIdle: true }) }
+  return due.map((name) => createCommandInstruction(name, command))
 }
 
-const isMasterPinging = (world: World<MapReduceState>): boolean =>
-  isNodeUp(world, MAPREDUCE_MASTER) && (world.state(MAPREDUCE_MASTER) as MapReduceMasterState).job?.phase === 'running'
+function isMasterPinging(world: World<MapReduceState>): boolean {
+  if (!isNodeUp(world, MAPREDUCE_MASTER)) return false
+  const { job, idleTimer } = world.state(MAPREDUCE_MASTER) as MapReduceMasterState
+  return job?.phase === 'running' || idleTimer !== undefined
+}
 
 /** An added worker that has not registered yet is as overdue as a worker that is marked dead. */
 const UNREGISTERED = { alive: false, heard: 0 } as const
@@ -48,11 +51,15 @@ const UNREGISTERED = { alive: false, heard: 0 } as const
 const trackedDatanode = (n: NamenodeState, name: string) => n.datanodes[name] ?? UNREGISTERED
 
 /** Returns the running datanodes that have sent nothing to the master or to the namenode in the last round of pings. */
-function findDatanodesThatMissedPing(world: World<MapReduceState>, cluster: MapReduceCluster): string[] {
+function findDatanodesThatMissedPing(
+  world: World<MapReduceState>,
+  cluster: MapReduceCluster,
+  isIdle: boolean,
+): string[] {
   const { master, namenode: n } = cluster
   if (master.job === null) return []
-  // While the job runs, the master has just started the next round.
-  const lastRound = master.job.tick - (master.job.phase === 'running' ? 1 : 0)
+  // Except at the last tick of a job, the master has just started the next round.
+  const lastRound = master.job.tick - (isIdle || master.job.phase === 'running' ? 1 : 0)
   return reachableDatanodes(world, cluster).filter((name) => {
     const worker = master.workers[name] ?? UNREGISTERED
     const datanode = trackedDatanode(n, name)
@@ -64,7 +71,7 @@ function findDatanodesThatMissedPing(world: World<MapReduceState>, cluster: MapR
 }
 
 /**
- * When the pings stop, all datanodes fall silent together, and the namenode pauses its checks. If it has heard from one
+ * When the master crashes, all datanodes fall silent together, and the namenode pauses its checks. If it has heard from one
  * datanode later than from the others, such as after a recovery, it would mark the others dead instead. So they send one
  * more heartbeat.
  */

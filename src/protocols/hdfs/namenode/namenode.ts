@@ -73,7 +73,10 @@ export function namenodeRole(settings: MapReduceSettings): MapReduceRole<Namenod
     },
     onCommand(n, command, ctx) {
       if (command.do === 'rebalance') startBalancer(n, ctx)
-      if (command.do === 'beat') startMaintenance(n, settings, ctx)
+      if (command.do !== 'beat') return
+      if (!settings.isHdfsOnly) return startMaintenance(n, settings, ctx)
+      startClock(n, settings, ctx)
+      ctx.note?.({ kind: 'datanodeChecksStarted' })
     },
     onRecover(n, ctx) {
       n.ticking = false
@@ -266,7 +269,7 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
   const names = Object.keys(n.datanodes)
   const missedHeartbeatsOf = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
   const hasRecentHeartbeat = names.some((name) => missedHeartbeatsOf(name) < settings.patience)
-  if (!hasRecentHeartbeat) {
+  if (!hasRecentHeartbeat && !settings.isHdfsOnly) {
     // In a scenario with a job, the simulation omits the heartbeats after the job. If all datanodes are silent, the job
     // has probably ended, so no datanode is marked dead.
     n.ticking = false

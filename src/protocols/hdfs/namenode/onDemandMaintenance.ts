@@ -2,7 +2,7 @@
 // Before that, they would change nothing and only add many steps between those of the job. Once started, they work as
 // in a scenario with only HDFS.
 
-import type { KernelInstruction } from '../../../engine/kernel/instruction.ts'
+import { createCommandInstruction, type KernelInstruction } from '../../../engine/kernel/instruction.ts'
 import type { World } from '../../../engine/kernel/world.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import { areSeparatedByPartition } from '../../../engine/network/partition.ts'
@@ -26,6 +26,9 @@ const STALE_s = 30
  * `timeouts` × the timeout.
  */
 const MAX_BLOCKED = { heartbeats: 1000, timeouts: 100 } as const
+
+const startCommandFor = (node: string): KernelInstruction<MapReduceCommand> =>
+  createCommandInstruction(node, { do: 'beat' })
 
 const hasLeasedFile = (n: NamenodeState) => Object.values(n.open).some(({ lease }) => lease !== undefined)
 
@@ -66,6 +69,13 @@ function shouldStart(world: World<MapReduceState>, cluster: MapReduceCluster, sc
   return hasRepairableFileOrBlock(world, cluster)
 }
 
+/** A restarted namenode starts its clock at the first heartbeat. Without a live datanode, it would wait forever. */
+function isClockStalled(world: World<MapReduceState>): boolean {
+  if ((world.state(NAMENODE) as NamenodeState).ticking || !isNodeUp(world, NAMENODE)) return false
+  const isExpectingMessage = world.messagesInFlight(NAMENODE).length > 0
+  return !isExpectingMessage && reachableDatanodes(world, mapReduceClusterOf(world)).length === 0
+}
+
 /**
  * Returns the next command that is needed to start block reports and re-replication. The first command goes to the
  * namenode. Then one goes to each datanode that does not send block reports yet.
@@ -74,14 +84,14 @@ export function nextBlockMaintenanceStartCommand(
   world: World<MapReduceState>,
   scenario: MapReduceScenario,
 ): KernelInstruction<MapReduceCommand> | undefined {
-  if (scenario.config.input === undefined) return undefined
+  if (scenario.config.input === undefined) return isClockStalled(world) ? startCommandFor(NAMENODE) : undefined
   const cluster = mapReduceClusterOf(world)
   const node = cluster.namenode.isOnDemand
     ? cluster.workers.find(({ isUp, state }) => isUp && !state.reportsBlocks)?.name
     : shouldStart(world, cluster, scenario)
       ? NAMENODE
       : undefined
-  return node === undefined ? undefined : { do: 'command', node, command: { do: 'beat' } }
+  return node === undefined ? undefined : startCommandFor(node)
 }
 
 /**

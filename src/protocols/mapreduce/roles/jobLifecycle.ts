@@ -18,6 +18,7 @@ import {
   type ReduceTask,
 } from '../state.ts'
 import { addChainPositionToFailure, frozenCopyOfJobFailure, type JobFailure } from '../text/failures.ts'
+import { stopIdlePings } from './idlePings.ts'
 
 /** Accepts a submitted job, and asks the namenode for the blocks of its input. */
 export function onJobSubmitted(
@@ -35,6 +36,7 @@ export function onJobSubmitted(
     ctx.note?.({ kind: 'duplicateSubmissionAnswered', isOver })
     return
   }
+  stopIdlePings(m, ctx)
   ctx.send(NAMENODE, { kind: 'listBlocks', files: [...files] })
   m.job = {
     phase: 'splitting',

@@ -1,4 +1,4 @@
-import { isJobRunning } from '../cluster.ts'
+import { hasStartedPinging, isJobRunning } from '../cluster.ts'
 import type { JobMessageOf } from '../messages.ts'
 import { startReplyTimer } from '../requestTimers.ts'
 import { MAX_REQUEST_TRIES, type MapReduceContext, type MapReduceRole, type MapReduceSettings } from '../settings.ts'
@@ -13,6 +13,7 @@ import {
   type TrackedWorker,
 } from '../state.ts'
 import { mapOutputLocations, sendAssignment } from './assignTasks.ts'
+import { countTicksUntilTimeout, scheduleIdlePings, startIdlePings } from './idlePings.ts'
 import { createJobTasks, endJob, onJobEndAcknowledged, onJobSubmitted } from './jobLifecycle.ts'
 import { scheduleWaitingTasks, startBackupTasks } from './scheduler.ts'
 import {
@@ -62,6 +63,8 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
           break
         case 'noted':
           onJobEndAcknowledged(job, settings, ctx)
+          // In a chain, the next job follows at once.
+          if (job.why || job.chain?.job === job.chain?.jobCount) startIdlePings(m, settings, ctx)
           return
         default:
           return
@@ -74,7 +77,8 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
       if (job === null) return
       if (timer.kind === 'noAnswer') onRequestTimeout(m, job, settings, ctx)
       else if (timer.kind === 'tick' && job.phase === 'running') checkWorkers(m, job, settings, ctx)
-      else ctx.note?.({ kind: 'pingsStopped' })
+      else if (timer.kind === 'idleTick') checkIdleWorkers(m, job, settings, ctx)
+      else onLastTick(m, settings, ctx)
     },
 
     onCommand() {},
@@ -85,8 +89,45 @@ export function mapReduceMasterRole(settings: MapReduceSettings): MapReduceRole<
       job.timer = null
       // "Our current implementation aborts the MapReduce computation if the master fails" (section 3.3).
       if (isJobRunning({ master: m })) endJob(m, job, { kind: 'crashed', node: ctx.self }, settings, ctx)
+      else scheduleIdlePings(m, settings, ctx)
     },
   }
+}
+
+/** Starts the next heartbeat interval, and returns the workers that have been silent for too long. */
+function advanceClock(m: MapReduceMasterState, job: MapReduceJob, { patience }: MapReduceSettings): string[] {
+  job.tick++
+  return Object.entries(m.workers).flatMap(([name, w]) =>
+    w.alive && countTicksUntilTimeout(w, job, patience) <= 0 ? name : [],
+  )
+}
+
+const listLiveWorkers = ({ workers }: MapReduceMasterState): string[] =>
+  Object.keys(workers).filter((name) => workers[name]?.alive)
+
+/** The pings after the job keep the job's rhythm. */
+function onLastTick(m: MapReduceMasterState, settings: MapReduceSettings, ctx: MapReduceContext): void {
+  if (m.idleTimer !== undefined) scheduleIdlePings(m, settings, ctx, 0)
+  ctx.note?.({ kind: settings.placesTasks ? 'pingsContinued' : 'pingsStopped' })
+}
+
+/** Runs once per heartbeat interval after the job: marks silent workers dead, and pings each live worker. */
+function checkIdleWorkers(
+  m: MapReduceMasterState,
+  job: MapReduceJob,
+  settings: MapReduceSettings,
+  ctx: MapReduceContext,
+): void {
+  const silent = advanceClock(m, job, settings)
+  for (const worker of silent) {
+    ctx.note?.({ kind: 'workerTimedOut', worker, missed: settings.patience })
+    const tracked = m.workers[worker] as TrackedWorker
+    tracked.alive = false
+  }
+  const live = listLiveWorkers(m)
+  for (const name of live) ctx.send(name, { kind: 'ping', attempts: [], isIdle: true })
+  scheduleIdlePings(m, settings, ctx)
+  if (silent.length === 0) ctx.note?.({ kind: 'workersPinged', count: live.length })
 }
 
 /**
@@ -99,17 +140,12 @@ function checkWorkers(
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
-  job.tick++
-  const names = Object.keys(m.workers)
-  const silent = names.filter((name) => {
-    const { alive, heard } = m.workers[name] as TrackedWorker
-    return alive && job.tick - heard - 1 >= settings.patience
-  })
+  const silent = advanceClock(m, job, settings)
   for (const worker of silent) {
     ctx.note?.({ kind: 'workerTimedOut', worker, missed: settings.patience })
     handleWorkerFailure(m, job, worker, settings, ctx)
   }
-  const live = names.filter((name) => m.workers[name]?.alive)
+  const live = listLiveWorkers(m)
   if (live.length === 0) return endJob(m, job, { kind: 'noWorkers' }, settings, ctx)
   scheduleWaitingTasks(m, job, settings, ctx)
   const backups = settings.speculative ? startBackupTasks(m, job, ctx) : 0
@@ -134,6 +170,7 @@ function onHeartbeat(
   if (w?.alive !== true) return
   if (message.epoch > w.epoch) return onRegister(m, from, message, settings, ctx)
   w.heard = job.tick
+  if (message.isIdle) return ctx.note?.({ kind: 'workerHeartbeatReceived', worker: from, hasLostAssignments: false })
   if (job.phase !== 'running') return
   const lost = message.unknown.filter((id) => w.maps.includes(id) || w.reduces.includes(id))
   for (const attempt of lost) {
@@ -176,7 +213,12 @@ function onRegister(
   w.alive = true
   w.epoch = epoch
   w.heard = job?.tick ?? 0
-  ctx.send(from, { kind: 'registered', epoch, forget, pings: job?.phase === 'running' })
+  ctx.send(from, {
+    kind: 'registered',
+    epoch,
+    forget,
+    pings: job?.phase === 'running' || (settings.placesTasks && hasStartedPinging(m)),
+  })
   ctx.note?.({ kind: 'workerRegistered', worker: from, isNew })
   if (job?.phase === 'running') scheduleWaitingTasks(m, job, settings, ctx)
 }
@@ -205,6 +247,7 @@ function onRequestTimeout(
     ctx.send(NAMENODE, { kind: 'listBlocks', files: [...job.files] })
     ctx.note?.({ kind: 'blockListRequestedAgain', files: [...job.files] })
   } else {
+    startIdlePings(m, settings, ctx, 0)
     if (job.tries >= MAX_REQUEST_TRIES) return
     ctx.send(MAPREDUCE_CLIENT, { kind: 'jobEnded', run: job.run, why: job.why })
     ctx.note?.({ kind: 'jobEndResent' })

@@ -157,7 +157,8 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
         return sendDatanodeHeartbeat(w, false, settings, ctx)
       }
       if (command.do === 'heartbeat') {
-        ctx.send(NAMENODE, { kind: 'heartbeat', stableName: 'unpromptedHeartbeat', ...registrationFieldOf(w) })
+        const idle = command.isIdle && { isIdle: command.isIdle }
+        ctx.send(NAMENODE, { kind: 'heartbeat', stableName: 'unpromptedHeartbeat', ...idle, ...registrationFieldOf(w) })
         return ctx.note?.({ kind: 'datanodeHeartbeatSent', hasBlockReport: false })
       }
       if ('file' in command) return startHdfsOperation(w, command, settings, ctx)
@@ -234,7 +235,7 @@ function onRegistered(
  */
 function answerPing(
   w: MapReduceWorkerState,
-  { attempts }: JobMessageOf<'ping'>,
+  { attempts, isIdle }: JobMessageOf<'ping'>,
   settings: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
@@ -256,8 +257,10 @@ function answerPing(
       retryFailedFetches(w, reduce, settings, ctx)
     }
   }
-  ctx.send(MAPREDUCE_MASTER, { kind: 'pong', epoch: w.epoch, unknown, versions })
-  ctx.send(NAMENODE, { kind: 'heartbeat', ...registrationFieldOf(w) })
+  const idle = isIdle && { isIdle }
+  ctx.send(MAPREDUCE_MASTER, { kind: 'pong', epoch: w.epoch, unknown, versions, ...idle })
+  // A datanode that sends block reports has its own timer.
+  if (!isIdle || !w.reportsBlocks) ctx.send(NAMENODE, { kind: 'heartbeat', ...idle, ...registrationFieldOf(w) })
 }
 
 export function killAllAttempts(w: MapReduceWorkerState, ctx: MapReduceContext): void {

@@ -34,6 +34,7 @@ const REGISTRATION_RETRY_us = secondsToMicroseconds(1)
  */
 export const createFrameworkRole = ({ requeuesLostTasks }: MesosMutationFlags): MesosRole<FrameworkState> => ({
   onCommand(f, command, ctx) {
+    if (command.do === 'followLeader') return followNewLeader(f, command.master, command.epoch, ctx)
     f.instructed = command.do !== 'start'
     switch (command.do) {
       case 'start':

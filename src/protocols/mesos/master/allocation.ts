@@ -48,13 +48,7 @@ export function allocateResources(m: MesosMasterState, ctx: MesosHandlerContext,
   // Mesos shuffles the agents, so that a framework does not always get the same machines.
   const agents =
     only === undefined ? shuffledCopy(all, (count) => ctx.choose(count)) : all.filter(({ agent }) => agent === only)
-  const grants = runAllocationRound({
-    sorter: sorterOf(m, 'tasksAndOffers'),
-    agents,
-    free: sumResources(all),
-    quotas: m.registry.quotas,
-    skipReason: (framework, part) => reasonNotToOffer(m, framework, part),
-  })
+  const grants = planAllocationRound(m, agents, all)
   const inOrder = new Map(all.map(({ agent }, i) => [agent, i]))
   const indexOf = ({ agent }: ResourcesOnAgent) => inOrder.get(agent) as number
   grants.forEach((grant, i) => {
@@ -63,6 +57,28 @@ export function allocateResources(m: MesosMasterState, ctx: MesosHandlerContext,
   })
   if (grants.length === 0 && only === undefined && all.length > 0 && !hasOfferFilters(m)) m.fruitless++
   return grants.length > 0
+}
+
+/** Decides which frameworks get the free resources of `agents`, and changes nothing. `all` lists all offerable agents. */
+function planAllocationRound(
+  m: MesosMasterState,
+  agents: OfferedResourceList,
+  all: OfferedResourceList,
+): ResourcesGrantedInRound[] {
+  return runAllocationRound({
+    sorter: sorterOf(m, 'tasksAndOffers'),
+    agents,
+    free: sumResources(all),
+    quotas: m.registry.quotas,
+    skipReason: (framework, part) => reasonNotToOffer(m, framework, part),
+  })
+}
+
+/** Returns the first offer of a round that starts now and takes the agents in the order of their registration. */
+export function previewNextOffer(m: MesosMasterState): ResourcesGrantedInRound | undefined {
+  if (frameworksYetToRegister(m).length > 0 || countAgentsYetToReregister(m) > 0) return undefined
+  const all = offerableAgentResources(m)
+  return planAllocationRound(m, all, all)[0]
 }
 
 /**

@@ -16,9 +16,20 @@ import { startWaitingForFrameworks } from './registrationWait.ts'
 // times out takes over.
 
 /** Time between two heartbeats of the leader. */
-const LEADER_HEARTBEAT_us = secondsToMicroseconds(2.5)
+export const LEADER_HEARTBEAT_us = secondsToMicroseconds(2.5)
 /** A standby considers the leader dead after this many missed heartbeats. This models a ZooKeeper session timeout. */
 const HEARTBEATS_PER_SESSION = 4
+
+/**
+ * Each standby has a longer timeout than the previous standby in `masters`. So only one standby takes over, and its
+ * heartbeat reaches the other standbys before their timeouts expire.
+ */
+export const countHeartbeatsUntilTakeover = ({ masters }: MesosMasterState, standby: string): number =>
+  HEARTBEATS_PER_SESSION * (masters.indexOf(standby) || masters.length)
+
+/** Returns the master that has chosen the latest epoch that this master knows. */
+export const leaderKnownTo = ({ masters, epoch }: MesosMasterState): string =>
+  masters[(epoch - 1) % masters.length] as string
 
 /** Starts this master as the leader at the beginning of a run. */
 export function startAsInitialLeader(m: MesosMasterState, ctx: MesosHandlerContext): void {
@@ -102,10 +113,7 @@ export function onLeaderHeartbeatTimer(m: MesosMasterState, ctx: MesosHandlerCon
     return ctx.note?.({ kind: 'registrySent' })
   }
   m.missed++
-  // Each standby has a longer timeout than the previous standby in `m.masters`. So only one standby takes over, and its
-  // heartbeat reaches the other standbys before their timeouts expire.
-  const successionRank = m.masters.indexOf(String(ctx.self)) || m.masters.length
-  if (m.missed >= HEARTBEATS_PER_SESSION * successionRank && m.epoch < MAX_MASTER_EPOCH)
+  if (m.missed >= countHeartbeatsUntilTakeover(m, String(ctx.self)) && m.epoch < MAX_MASTER_EPOCH)
     return becomeLeadingMaster(m, ctx)
   ctx.note?.({ kind: 'standbyKeptWaiting' })
 }

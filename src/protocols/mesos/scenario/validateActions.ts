@@ -18,7 +18,8 @@ import {
  * Validates the actions in order, and tracks which nodes are in the cluster after each action.
  *
  * An action with `at_step` runs at a given step of the simulation, so its place in the order is unknown. For such an
- * action, it is enough that each node that it names exists at some time.
+ * action, it is enough that each node that it names exists at some time. For the same reason, any other action may name
+ * a node that such an action adds.
  */
 export function validateMesosActions(
   document: RawScenarioObject,
@@ -31,17 +32,19 @@ export function validateMesosActions(
   const down = new DownNodeTracker(
     actions.filter((action, i) => isValidAt(['actions', i]) && action.at_step !== undefined).map(({ node }) => node),
   )
-  const interventions: [MesosActionInput, DocumentPath][] = []
+  const interventions = actions.flatMap((action, i): [MesosActionInput, DocumentPath][] =>
+    isValidAt(['actions', i]) && action.at_step !== undefined ? [[action, ['actions', i]]] : [],
+  )
+  for (const [action, path] of interventions) errors.push(...registerAddedNode(action, path, roster))
   actions.forEach((action, i) => {
     const path = ['actions', i]
     if (!isValidAt(path)) {
       roster.isIncomplete = true
       return
     }
-    if (action.at_step !== undefined) interventions.push([action, path])
-    else errors.push(...validateAndApplyAction(action, path, roster, down))
+    if (action.at_step === undefined) errors.push(...validateAndApplyAction(action, path, roster, down))
   })
-  for (const [action, path] of interventions) errors.push(...registerAdditions(action, path, roster))
+  for (const [action, path] of interventions) errors.push(...registerSubmittedTasks(action, path, roster))
   for (const [action, path] of interventions)
     errors.push(...validateNames(action, path, roster, (name) => roster.roleOf(name)))
   return errors
@@ -55,7 +58,11 @@ function validateAndApplyAction(
   down: DownNodeTracker,
 ): ValidationError[] {
   const currentRoleOf = (name: unknown) => (roster.isPresent(name) ? roster.roleOf(name) : undefined)
-  const errors = [...registerAdditions(action, path, roster), ...validateNames(action, path, roster, currentRoleOf)]
+  const errors = [
+    ...registerAddedNode(action, path, roster),
+    ...registerSubmittedTasks(action, path, roster),
+    ...validateNames(action, path, roster, currentRoleOf),
+  ]
   const { do: verb, node } = action
   if (verb === 'crash') down.crash(node)
   // The action crashes the leader, but the leader is known only during the run. So any master may be down afterward.
@@ -66,8 +73,8 @@ function validateAndApplyAction(
   return errors
 }
 
-/** Records the agent, framework or tasks that an action adds. Returns errors for duplicate names. */
-function registerAdditions(
+/** Records the agent that an action adds, or the framework with its tasks. Returns errors for duplicate names. */
+function registerAddedNode(
   action: MesosActionInput,
   path: DocumentPath,
   roster: NodesDeclaredInScenario,
@@ -82,6 +89,14 @@ function registerAdditions(
       ...roster.addTasks(framework, [...path, 'framework']),
     ]
   }
+  return []
+}
+
+function registerSubmittedTasks(
+  action: MesosActionInput,
+  path: DocumentPath,
+  roster: NodesDeclaredInScenario,
+): ValidationError[] {
   return action.do === 'submit' ? roster.addTask(action.framework, action.task, [...path, 'task']) : []
 }
 

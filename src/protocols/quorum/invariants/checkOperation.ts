@@ -165,10 +165,13 @@ export function didOperationSucceed({ result }: Pick<UserOperation, 'result'>): 
 }
 
 /** Whether `a` had returned when `b` was invoked. */
-function isBefore(a: UserOperation, b: UserOperation): boolean {
+export function isBefore(a: UserOperation, b: UserOperation): boolean {
   const judgement = a.judgement as QuorumOperationVerdict | undefined
   return judgement !== undefined && judgement.invoked < b.id
 }
+
+/** Whether each operation was invoked before the other returned. */
+export const areConcurrent = (a: UserOperation, b: UserOperation): boolean => !isBefore(a, b) && !isBefore(b, a)
 
 /** Returns the version that the leader assigned to a put, or else the version that its client assigned. */
 export const versionWrittenByPut = (put: UserOperation): WriteVersion =>

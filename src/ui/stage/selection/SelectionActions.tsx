@@ -2,7 +2,8 @@ import { ChevronDown, X } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { useLayoutEffect, useRef } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { type Point, padRect } from '../../../scene/graphics/geometry.ts'
+import { overlapArea, type PixelRect, type Point, padRect } from '../../../scene/graphics/geometry.ts'
+import { holdClock } from '../../../store/clock/clockState.ts'
 import { BREAKPOINTS } from '../../breakpoints.ts'
 import { getCssZoom, getElementRectInViewport } from '../../dom/cssZoom.ts'
 import { listenToWindow } from '../../dom/listenToWindow.ts'
@@ -58,6 +59,7 @@ export function SelectionActions({ stage, node, clicked, title, showsTitle, item
   // A sheet is far from its node, but a full row of buttons leaves no space for the title.
   const needsTitle = showsTitle || (isSheet && items.length < MAX_BUTTONS)
   const labels = items.map(({ label }) => label).join()
+  useLayoutEffect(holdClock, [])
   useCloseSelectionActions(bar, onClose)
   useToolbarKeys(bar, box, clicked === undefined)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the stage's size and the labels change what is measured
@@ -113,7 +115,9 @@ export function SelectionActions({ stage, node, clicked, title, showsTitle, item
 
 function placeSheet(sheet: Element, figure: Element): Point {
   const lowest = window.innerHeight - getElementRectInViewport(sheet).height
-  return { x: 0, y: Math.min(getElementRectInViewport(figure).bottom, lowest) }
+  // The card of beliefs lies below the figure, and the sheet must not cover it.
+  const area = figure.closest('[data-figure]') ?? figure
+  return { x: 0, y: Math.min(getElementRectInViewport(area).bottom, lowest) }
 }
 
 function placeButtons(bar: Element, figure: Element, node: Address, clicked: Point | undefined): Point {
@@ -130,13 +134,22 @@ function placeButtons(bar: Element, figure: Element, node: Address, clicked: Poi
   }
   const placeAs = (isColumn: boolean) => {
     const withoutTitle = tryArrangement({ isColumn, isDistant: false })
-    return isBeside(withoutTitle.box, anchor) ? withoutTitle : tryArrangement({ isColumn, isDistant: true })
+    const isClear = isBeside(withoutTitle.box, anchor) && !liesInOtherNode(withoutTitle.box, figure, node)
+    return isClear ? withoutTitle : tryArrangement({ isColumn, isDistant: true })
   }
   const row = placeAs(false)
   const column = row.cost > COLUMN_COST ? placeAs(true) : undefined
   const best = column && column.cost + COLUMN_COST < row.cost ? column : row
   arrange(best)
   return best.box
+}
+
+/** Buttons inside the box of another node would seem to belong to that node. */
+function liesInOtherNode(box: PixelRect, figure: Element, node: Address): boolean {
+  const selected = `[data-node="${CSS.escape(String(node))}"]`
+  return [...figure.querySelectorAll('[data-node]')]
+    .filter((shape) => !shape.closest(selected) && !shape.querySelector(selected))
+    .some((shape) => overlapArea(box, getElementRectInViewport(shape)) > 0.75 * box.width * box.height)
 }
 
 /** Moves an element to a point in viewport pixels, whichever ancestor it is positioned in. */

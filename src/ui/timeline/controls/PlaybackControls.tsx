@@ -1,8 +1,11 @@
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { memo } from 'react'
+import { isOnClock, useClock } from '../../../store/clock/clockState.ts'
+import { toggleClock } from '../../../store/clock/toggleClock.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { closeSummaryOrStepBack, showSummary, useIsSummaryOffered } from '../../../store/summary.ts'
 import { IconButton } from '../../controls/IconButton.tsx'
+import { usePrefersReducedMotion } from '../../hooks/usePrefersReducedMotion.ts'
 import { registerNextButtonSlot } from './nextButtonSlot.ts'
 import styles from './PlaybackControls.module.css'
 
@@ -21,7 +24,11 @@ export const PlaybackControls = memo(function PlaybackControls({
   /** Whether there is no later step to move to. */
   atLastStop: boolean
 }) {
-  const playing = usePlayer((player) => player.playing)
+  const isMotionReduced = usePrefersReducedMotion()
+  // With the Messages drawer, these buttons take the place of the clock's own.
+  const isClock = useClock(isOnClock) && !isMotionReduced
+  const isClockPlaying = useClock(({ isPaused }) => isClock && !isPaused && !atLastStop)
+  const playing = usePlayer((player) => player.playing) || isClockPlaying
   const offersSummary = useIsSummaryOffered()
   const { forward, toggle } = usePlayer.getState()
   return (
@@ -41,7 +48,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         aria-label={playing ? 'Pause' : 'Play'}
         title={playing ? 'Pause (Space)' : atLastStop ? 'Play from the start (Space)' : 'Play (Space)'}
         disabled={atStart && atLastStop}
-        onClick={toggle}
+        onClick={isClock ? toggleClock : toggle}
       >
         {playing ? PAUSE_ICON : PLAY_ICON}
       </button>

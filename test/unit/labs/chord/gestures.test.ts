@@ -13,7 +13,7 @@ import { nodesWithWrongPointers } from '../../../../src/protocols/chord/checks/p
 import { analyzeChordRing } from '../../../../src/protocols/chord/checks/ringSurvey.ts'
 import { chordSettingsOf } from '../../../../src/protocols/chord/settings.ts'
 import { toCheckedDhtLookup } from '../../../../src/protocols/dht/lookupResults.ts'
-import { changeLesson, findFlawsOfExplanation } from '../../../support/changedRuns.ts'
+import { changeLesson } from '../../../support/changedRuns.ts'
 
 const join = (node: number, via = 3) => ({ do: 'join', node, via })
 const crash = (node: number) => ({ do: 'crash', node })
@@ -36,6 +36,12 @@ describe.each(['lecture', 'paper', 'corrected'])('autoRepair in the %s version',
     ['crashes of neighbors, one after the other', [...SIX_NODES, crash(21), crash(30)], [3, 12, 41, 52]],
     ['a departure', [...SIX_NODES, { do: 'leave', node: 41 }], [3, 12, 21, 30, 52]],
     ['a recovery beside a new node', [crash(21), join(25), { do: 'recover', node: 21 }], [3, 21, 25, 41]],
+    [
+      'the recovery of a node whose successors have gone',
+      [...SIX_NODES, ...[21, 30, 41].map(crash), { do: 'recover', node: 21 }],
+      [3, 12, 21, 52],
+    ],
+    ['the recovery of the only live node', [...[21, 41, 3].map(crash), { do: 'recover', node: 21 }], [21]],
     ['a join into a ring of one node', [crash(21), crash(41), join(50)], [3, 50]],
   ])('corrects all pointers and fingers after %s', (_, actions, members) => {
     expectRepaired(build(actions, { variant }), members)
@@ -51,37 +57,6 @@ describe.each(['lecture', 'paper', 'corrected'])('autoRepair in the %s version',
 
 test('without autoRepair, a crash starts no maintenance', () => {
   expect(build([crash(21)], { autoRepair: false }).run.end.state(3).successor).toBe(21)
-})
-
-test.each([
-  [[], 'A lookup from node 3 finds key 33 at node 41 in 2 hops.'],
-  [[join(52), lookup(3, 47)], 'A lookup from node 3 finds key 47 at node 52 in 2 hops.'],
-  [[crash(41), lookup(21, 33)], 'A lookup from node 21 finds key 33 at node 3 in 1 hop.'],
-  [[lookup(41, 33)], 'A lookup from node 41 finds key 33 at node 41 itself.'],
-  [[lookup(3, 47), join(52)], 'Node 52 has joined. Stabilization has linked node 52 to'],
-  [
-    [join(52), lookup(3, 47), crash(21)],
-    'The ring is repaired without node 21. Node 3 got no reply from node 21, fell back on its successor list and now points to node 41.',
-  ],
-  [
-    [join(52), { do: 'leave', node: 21 }],
-    'The ring is closed without node 21. Node 21 introduced its neighbors to each other before it left.',
-  ],
-  [[crash(21), { do: 'recover', node: 21 }], 'Node 21 is in the ring again, beside nodes 3 and 41.'],
-  [[lookup(3, 47), crash(21), crash(41)], 'The ring has only node 3.'],
-  [
-    [21, 3, 41].map((node) => ({ do: 'leave', node })),
-    'Node 41 has left. There is no ring, because nodes 21, 3 and 41 left.',
-  ],
-  [[lookup(3, 47), { do: 'stabilize', node: 3 }], 'All successors and predecessors are correct.'],
-])('the conclusion is about the last action of %j', (actions, conclusion) => {
-  const built = build(actions)
-  expect(built.conclusion).toContain(conclusion)
-  expect(findFlawsOfExplanation(built)).toEqual([])
-})
-
-test('a crash that breaks the ring is the conclusion, and not the lookup before it', () => {
-  expect(build([lookup(3, 47), crash(21)], { successors: 1 }).kind).toBe('ringBroken')
 })
 
 test.each([
@@ -132,4 +107,12 @@ test('the finger table names the entry of the successor list that the first hop 
   }
   expect(findUsedSuccessor(lookup(21, 58))).toBe(52)
   expect(findUsedSuccessor(lookup(3, 47))).toBeUndefined()
+})
+
+test('the outcome of a lesson blames a partition for failing lookups, although no pointer has changed', () => {
+  const groups = [[4, 8, 15, 20, 35, 44, 58], [32]]
+  const changed = changeLesson('chord-successor-lists', { actions: [{ do: 'partition', groups, at_step: 18 }] })
+  expect(changed.conclusion).toMatch(
+    /^Of all possible lookups, 66.7% would now reach the owner, because .*partition separated node 32/,
+  )
 })

@@ -79,33 +79,8 @@ describe.each([0, 3, 24])('with %i added datanodes and files', { tags: ['slow'] 
 })
 
 test.each([
-  [[crash('w1'), addFile(1)], /^The write of f1.txt succeeds.* 3 datanodes acknowledged each block/],
-  [[addFile(1), addDatanode(0)], /^No existing block moves to the new datanode w7\.$/],
-  [
-    [addFile(1), crash('w2'), crash('w1')],
-    /^After the crash of w1, HDFS re-creates 4 replicas\. The namenode marked w1 dead\.$/,
-  ],
-  [[addDatanode(0), crash('w7')], /^After the crash of w7, HDFS copies no block\. Every block has 3 live replicas\.$/],
-  [[crash('w1'), { do: 'recover', node: 'w1' }], /^After the recovery of w1, HDFS deletes 2 surplus replicas/],
-  [
-    [['w3', 'w4'].map(crash)],
-    /^After the crash of rack r2, HDFS re-creates 3 replicas\. The namenode marked w3 and w4 dead\.$/,
-  ],
-  [
-    [['w1', 'w3', 'w4'].map(crash)],
-    /^After the crash of w1, w3 and w4, block blk_1 of book\.txt cannot be read\. All replicas of blk_1 are on w1, w3 and w4\.$/,
-  ],
-  [[['w3', 'w4'].map(crash), addDatanode(0)], /^No existing block moves to the new datanode w7\.$/],
-  [[crash('namenode')], /^After the crash of the namenode, no file can be read\.$/],
-  [
-    [crash('namenode'), addDatanode(0)],
-    /^Datanode w7 stays empty\. The namenode has not registered it yet\. No file can be read, because the namenode crashed\.$/,
-  ],
-  [[...['w1', 'w2', 'w3', 'w4'].map(crash), addDatanode(0)], /^The new datanode w7 receives 3 replicas/],
-])(
-  'the sentence of the user’s own system states the result of the last of %j',
-  { tags: ['slow'] },
-  (actions, expected) => {
-    expect(buildOwnHdfs(...actions).conclusion).toMatch(expected)
-  },
-)
+  [[], /^No existing block moves to the new datanode w7\./],
+  [['w1', 'w2', 'w3', 'w4'].map(crash), /The new datanode w7 receives 3 replicas/],
+])('the conclusion says what a datanode receives that is added after %j', { tags: ['slow'] }, (actions, expected) => {
+  expect(buildOwnHdfs(...actions, addDatanode(0)).conclusion).toMatch(expected)
+})

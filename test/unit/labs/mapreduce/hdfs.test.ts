@@ -454,12 +454,9 @@ test('without the client, the namenode is centered, and its line to a silent dat
     hasClient: false,
   })
   const frame = silent.recording.frame(ordered - 1)
-  const { timeoutMarks } = layOutHdfsFigureAtStep(frame, viewModel, layout, TOGGLES, undefined)
+  const { captions } = layOutHdfsFigureAtStep(frame, viewModel, layout, TOGGLES, undefined)
   expect(layout.namenode.x + layout.namenode.width / 2).toBe(1366 / 2)
-  expect(timeoutMarks.map(({ isMissed }) => isMissed)).toEqual([
-    ...Array(viewModel.heartbeatLimit - 1).fill(true),
-    false,
-  ])
+  expect(captions.map(({ text }) => text)).toContain('2 of 3 heartbeats missed')
 })
 
 test('packets replace the block on its pipeline, and the first packet is farthest along', () => {
@@ -542,8 +539,9 @@ describe('a crash while the first block travels to its last datanode', () => {
     const lost = stepWhere(run, ({ kind, from, node }) => kind === 'lost' && from === 'w4' && node === 'w3')
     expect(hopsOf(drawingAt(run, lost - 1))).toEqual(['w3 w4 done'])
     expect(hopsOf(drawingAt(run, lost))).toEqual(['w3 w4 failed'])
-    const { hops, timeoutMarks } = drawingAt(run, milestoneStep(run, 'markDead(w3)'))
-    expect([hops.length, timeoutMarks.length]).toEqual([0, 3])
+    const { hops, links } = drawingAt(run, milestoneStep(run, 'markDead(w3)'))
+    expect(hops).toEqual([])
+    expect(links.filter(({ isBroken }) => isBroken)).toMatchObject([{ name: 'w3', missedHeartbeats: 3 }])
   })
 
   test('leaves no pending replica on a datanode that the pipeline has ended without', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { buildMachinesModel, listFileReads } from '../../../../src/labs/mapreduce/machines/machinesModel.ts'
 import { buildJobViewModel } from '../../../../src/labs/mapreduce/model/jobViewModel.ts'
 import { listMovableMapTasks } from '../../../../src/labs/mapreduce/placing/movableTasks.ts'
 import { splitAtEndOfJob, withMapTaskInOwnJob } from '../../../../src/labs/mapreduce/placing/ownJob.ts'
@@ -85,14 +86,8 @@ describe('Build your own', () => {
     expect(conclusion).toContain('The master’s choice, w2, would have read locally too.')
   })
 
-  it('opens with the workers of the map tasks', () => {
-    expect(buildWithLateActions().conclusion).toMatch(
-      /^The map tasks ran on w1, w2 and w3\. The master placed each task on a worker that stores its split, so no input crossed the network\.$/,
-    )
-  })
-
   it.each([
-    [[ADD], 'The new worker w5 is idle. Drag a map task onto it to run the job again.'],
+    [[ADD], 'The new worker w5 gets no task'],
     [[ADD, CRASH], 'The crash of worker w4 loses no result'],
     [[CRASH, { do: 'recover', node: 'w4' }], 'The recovery of worker w4 changes no task'],
     [[CRASH, { do: 'slow', node: 'w1', factor: 4 }], 'The new speed of worker w1 changes no task'],
@@ -121,6 +116,35 @@ describe('Build your own', () => {
   it.each([[[]], [[{ ...ADD, at_ms: 20_000 }]]])('keeps the time of a crash during the job, before %j', (later) => {
     const before = buildWithActions({ ...crash('w1'), at_step: 100 }, ...later)
     expect(timeOfCrash(placeInBuild(before, { task: 2, worker: 'w4' }))).toBe(timeOfCrash(before))
+  })
+
+  it('keeps the time of a crash between two steps, although the placement removes its event', () => {
+    const { steps } = buildWithActions().recording
+    const read = steps.findLast(({ node, input }) => node === 'w1' && Object(input).kind === 'data')
+    const before = buildWithActions({ ...crash('w2'), at_step: read.index, at_ms: 1000 })
+    expect(timeOfCrash(before)).toBe(1e6)
+    expect(timeOfCrash(placeInBuild(before, { task: 0, worker: 'w4' }))).toBe(1e6)
+  })
+
+  it('keeps the times in order if an action on a message follows the job', () => {
+    const before = buildWithActions(
+      { do: 'deliver', message: 50, at_ms: 18_462 },
+      { ...crash('w3'), at_ms: 18_462 },
+      { do: 'slow', node: 'w4', factor: 4, at_step: 37 },
+      { ...ADD, at_ms: 32_462 },
+      { ...crash('w3'), at_step: 51 },
+    )
+    const after = placeInBuild(before, { task: 0, worker: 'w5' })
+    expect(attemptsOf(after, 0)[0].node).toBe('w5')
+    expect(after.scenario.actions.map((action) => action.do).join()).toBe('submit,addWorker,slow,crash,deliver,crash')
+  })
+
+  it('draws a remote read as remote after HDFS has copied the split to the task’s worker', () => {
+    const { run, scenario, recording } = placeInBuild(buildOwnSystem(BUILD, [crash('w1')]), { task: 0, worker: 'w4' })
+    const job = buildJobViewModel(run.end, scenario.config)
+    expect(job.splits[0].hosts).toContain('w4')
+    const reads = listFileReads(buildMachinesModel(run.end, job), recording)
+    expect(reads.filter(({ task }) => task.task === 0).map(({ source }) => source)).not.toContain('w4')
   })
 
   it('keeps crashes after the job, although the job takes longer', () => {

@@ -1,6 +1,5 @@
-import { beforeAll, describe, expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Recording } from '../../../../src/engine/record/recording.ts'
-import { findRecentHeartbeats, heartbeatSvgPath } from '../../../../src/labs/mapreduce/timeline/heartbeats.ts'
 import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { publicScenario } from '../../../support/scenarios.ts'
 import { arrivalStep, milestoneStep, type RecordedJob, recordJob, runOf, stepWhere } from './support.ts'
@@ -97,54 +96,5 @@ describe('the bars of the timeline', () => {
     const fresh = recording.prefix(recording.length) as Recording<unknown>
     for (let length = 0; length <= recording.length; length += 7) buildTaskTimelineBars(fresh, length)
     expect(buildTaskTimelineBars(fresh, recording.length)).toEqual(all(failing))
-  })
-})
-
-describe('heartbeats', () => {
-  const { config } = runOf('mapreduce-worker-fails')
-  let recording: RecordedJob['recording']
-  beforeAll(() => {
-    recording = runOf('mapreduce-worker-fails').recording
-  })
-  const heartbeat_us = config.heartbeat_s * 1e6
-  const at = (cursor: number, worker: string) =>
-    findRecentHeartbeats(recording, cursor, worker, recording.frame(cursor).now_us, 5 * heartbeat_us)
-
-  test('none are shown before the first one arrives', () => {
-    expect(at(3, 'w1')).toEqual({ times: [], ago_us: undefined })
-  })
-
-  test('each heartbeat is a pong that the master has received', () => {
-    const first = arrivalStep(runOf('mapreduce-worker-fails'), 'pong')
-    const { node, from, time_us } = recording.step(first) as { node: string; from: string; time_us: number }
-    expect(node).toBe('master')
-    expect(at(first, from)).toEqual({ times: [time_us], ago_us: 0 })
-    expect(at(first - 1, from).times).toEqual([])
-  })
-
-  test('a crashed worker has no recent heartbeats, and the age of its last heartbeat grows', () => {
-    const end = recording.length
-    const now = recording.frame(end).now_us
-    expect(at(end, 'w3').times).toEqual([])
-    expect(at(end, 'w3').ago_us).toBeGreaterThan(config.timeout_s * 1e6)
-    expect(at(end, 'w1').times.length).toBeGreaterThanOrEqual(4)
-    expect(at(end, 'w1').ago_us).toBeLessThanOrEqual(heartbeat_us * 1.2)
-    expect(now).toBeGreaterThan(0)
-  })
-
-  test('the result for a step is the same after visiting later steps', () => {
-    const middle = Math.floor(recording.length / 2)
-    const before = at(middle, 'w2')
-    at(recording.length, 'w2')
-    expect(at(middle, 'w2')).toEqual(before)
-  })
-
-  test('the line has one spike per heartbeat, in order, and ends at the current time', () => {
-    const path = heartbeatSvgPath([1e6, 2e6, 3e6], 4e6, 5e6, 120)
-    expect(path.match(/l4 -9/g)).toHaveLength(3)
-    const starts = [...path.matchAll(/H([\d.]+)l/g)].map((match) => Number(match[1]))
-    expect(starts).toEqual([...starts].sort((a, b) => a - b))
-    expect(path.endsWith('H120')).toBe(true)
-    expect(heartbeatSvgPath([], 4e6, 5e6, 120)).toBe('M0 12H120')
   })
 })

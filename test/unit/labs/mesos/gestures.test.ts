@@ -105,37 +105,3 @@ test('the row of offers in the time chart is the master', () => {
   const { chart } = layOutMesosFrame(run, run.length, undefined, { times: true, tasks: false }).marks
   expect(chart.rows[0]).toMatchObject({ node: 'master', titles: ['Master'] })
 })
-
-const fillAgent = Array(5).fill(addTaskTo('Hadoop'))
-const crash = (node: string) => ({ do: 'crash', node })
-
-test.each([
-  [/^The new agent S2 \(8 CPUs, 8 GB\) stays idle/, [addTaskTo('Hadoop'), createAddAgentAction]],
-  [/^The new framework MPI uses no resources/, [addTaskTo('Hadoop'), addFramework]],
-  [
-    /^MPI’s task M1 runs on S1\. MPI accepted 2 CPUs, 2 GB from the master’s offer\.$/,
-    [addTaskTo('Hadoop'), addFramework, addTaskTo('MPI')],
-  ],
-  [/^Hadoop’s task H5 cannot run\. No agent has 2 CPUs, 2 GB free\.$/, fillAgent],
-  [/^After agent S2 .* joins, Hadoop’s task H5 runs on S2/, [...fillAgent, createAddAgentAction]],
-  [
-    /^MPI’s task M1 waits\. Drag it onto an offered agent\. You are the scheduler of framework MPI\.$/,
-    [createAddOwnFrameworkAction],
-  ],
-  [
-    /^MPI’s task M1 runs on S2\. You accepted 2 CPUs, 2 GB from the master’s offer\.$/,
-    [createAddAgentAction, createAddOwnFrameworkAction, placeOn('task 1', 'S2')],
-  ],
-  [
-    /^After the crash of S1, Hadoop’s task H1 is launched again/,
-    [addTaskTo('Hadoop'), createAddAgentAction, crash('S1')],
-  ],
-  [
-    /^After the crash of the master, Hadoop’s task H1 keeps running\. An agent needs neither the master nor the framework to run a task\.$/,
-    [addTaskTo('Hadoop'), crash('master')],
-  ],
-  [/^After the crash of S1, the cluster has no running agent/, [crash('S1')]],
-  [/^After the removal of S1, the cluster has no running agent/, [{ do: 'removeAgent', agent: 'S1' }]],
-])('the conclusion of the user’s own cluster is about the last action: %s', (expected, gestures) => {
-  expect(buildOwnSystem('mesos-build', gestures).conclusion).toMatch(expected)
-})

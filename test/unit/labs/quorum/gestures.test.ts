@@ -6,7 +6,7 @@ import {
   buildQuorumSliderScenario,
   findChosenQuorums,
 } from '../../../../src/experiments/quorum/sliders/sliderScenario.ts'
-import { buildQuorumRequestItems } from '../../../../src/labs/quorum/actions/requestActions.ts'
+import { buildQuorumRequestItems, replaceCrashedClient } from '../../../../src/labs/quorum/actions/requestActions.ts'
 import { resizeQuorums, toggleReplicaInQuorum } from '../../../../src/labs/quorum/sliders/quorumChoice.ts'
 import { formatChosenQuorumsHeadline } from '../../../../src/labs/quorum/sliders/sliderText.ts'
 import { getLoadedProtocol } from '../../../../src/narration/registry.ts'
@@ -77,7 +77,7 @@ describe('Build your own', () => {
     }
     return built
   }
-  const [crash, recover, wipe] = ['crash', 'recover', 'wipe'].map((verb) => (node) => ({ do: verb, node }))
+  const crash = (node) => ({ do: 'crash', node })
   const write = { do: 'put', client: 'writer', key: 'K14', value: 'v2' }
   const read = { do: 'get', client: 'reader', key: 'K14' }
 
@@ -88,28 +88,10 @@ describe('Build your own', () => {
     expect(itemsOf(build(crash('N3')))).toEqual([])
   })
 
-  test.each([
-    [
-      [write, crash('N1')],
-      /^After the crash of replica N1, reads and writes can still succeed\. N2 and N3 are enough for W = 2 and R = 2\.$/,
-    ],
-    [
-      [crash('N1'), crash('N2')],
-      /^After the crash of replica N2, a new read by the reader would fail\. A read needs R = 2 replicas, and the client can reach only N3\.$/,
-    ],
-    [[crash('N1'), write, recover('N1')], /^After the recovery of replica N1, the value v2 is missing on 1 of 3/],
-    [[wipe('N1'), wipe('N2')], /^After replica N2 loses its disk, a new read from N1 and N2 would return NIL/],
-    [
-      [crash('N1'), crash('N2'), read],
-      /^The second read times out with 1 of R = 2 responses, because nodes N1 and N2 crashed\. The reader got no response from N1 and N2 in time\.$/,
-    ],
-    [
-      [crash('N1'), crash('N2'), read, recover('N1'), write],
-      /^The write of v2 succeeds\. It needs W = 2 acknowledgments and has them from N1 and N3\.$/,
-    ],
-    [[read, crash('writer')], /^After the crash of the writer, the replicas keep their values/],
-    [[read, { do: 'refuse', node: 'N1' }], /^Replica N1 will refuse the next write\.$/],
-  ])('after %j, the conclusion is about the last action', (actions, conclusion) => {
-    expect(build(...actions).conclusion).toMatch(conclusion)
+  test('a form suggests a client that is running, or a new client', () => {
+    const suggest = (client, ...actions) => replaceCrashedClient(build(...actions).run.end, client)
+    expect(suggest('writer')).toBe('writer')
+    expect(suggest('writer', crash('writer'))).toBe('writer2')
+    expect(suggest('writer2', { ...write, client: 'writer2' }, crash('writer2'))).toBe('writer3')
   })
 })

@@ -228,6 +228,21 @@ describe('master failover', () => {
     )
   })
 
+  test.each([
+    ['after the takeover', 90_000],
+    ['while no master leads', 6000],
+    ['before the leader has told the standbys', 4900],
+  ])('an agent and a framework that are added %s register with the new leader', (_, at_ms) => {
+    const tasks = [{ name: 'big', cpus: 8, mem_gb: 1, duration_s: 30 }]
+    const added = [
+      { at_ms, do: 'addAgent', agent: { name: 'S3', cpus: 8, mem_gb: 8 } },
+      { at_ms, do: 'addFramework', framework: { name: 'MPI', tasks } },
+    ]
+    const crash = { ...fail, at_ms: 4990 }
+    const { placed } = run(mesosScenario(config, at_ms < crash.at_ms ? [...added, crash] : [crash, ...added]))
+    expect(placed).toContainEqual(['MPI', 'big', 'S3', 'finished'])
+  })
+
   test('a recovered master becomes a standby, and the cluster survives a second failover', () => {
     const { placed } = run(
       mesosScenario(config, [

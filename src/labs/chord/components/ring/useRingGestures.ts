@@ -18,7 +18,7 @@ import type { RingKeyboardHandle } from './RingKeyboardHandles.tsx'
 type GestureInput = Pick<SceneInput, 'canEdit' | 'canBuild' | 'canExplore' | 'isAnimating'>
 
 /** Decides where the user can add a node and whether a key has a handle. A task offers only its allowed moves. */
-export function useRingGestures(opened: ChordRun, { shapes, toggles, settled }: ChordScene, input: GestureInput) {
+export function useRingGestures(opened: ChordRun, { shapes, toggles }: ChordScene, input: GestureInput) {
   const { frame, scenario } = opened
   const isTask = useLectureTask() !== undefined
   const isKeyDragged = useDragStore(({ item }) => item !== undefined && 'grip' in item && item.grip === KEY_GRIP)
@@ -35,8 +35,7 @@ export function useRingGestures(opened: ChordRun, { shapes, toggles, settled }: 
   // In a lesson, a key has a handle only while the run is about that key.
   const isAboutKey =
     input.canBuild || shapes.keys.some(({ key, tone }) => key === lookup?.key && tone === 'target') || isKeyDragged
-  const hasHint =
-    settled !== undefined || (!input.isAnimating && (input.canBuild || (input.canExplore && frame.next === undefined)))
+  const hasHint = !input.isAnimating && (input.canBuild || (input.canExplore && frame.next === undefined))
   const keyHandle =
     lookup && isAboutKey && validateChallengeActions(opened, [lookup]).length === 0
       ? layOutKeyHandle(shapes, lookup.key, hasHint)
