@@ -112,7 +112,7 @@ test('the finger table names the entry of the successor list that the first hop 
 test('the outcome of a lesson blames a partition for failing lookups, although no pointer has changed', () => {
   const groups = [[4, 8, 15, 20, 35, 44, 58], [32]]
   const changed = changeLesson('chord-successor-lists', { actions: [{ do: 'partition', groups, at_step: 18 }] })
-  expect(changed.conclusion).toMatch(
-    /^Of all possible lookups, 66.7% would now reach the owner, because .*partition separated node 32/,
+  expect(changed.conclusion).toBe(
+    'Of all possible lookups, 66.7% would now reach the owner, because node 20 crashed and the network partition isolated node 32.',
   )
 })
