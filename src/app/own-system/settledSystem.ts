@@ -6,7 +6,7 @@ import { getRunOfMainSession } from '../../store/session/session.ts'
 import { isRunPageOpen } from '../../store/view.ts'
 
 /**
- * Returns the system on screen as it is at the end of its run, wherever the clock stands. Returns undefined if the user
+ * Returns the system on screen as it is at the end of its run, at any time on the clock. Returns undefined if the user
  * has left the run before its end was recorded.
  */
 export async function readSettledSystem(): Promise<{ scenario: Scenario; end: Frame } | undefined> {

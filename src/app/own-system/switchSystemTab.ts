@@ -31,7 +31,7 @@ async function openLiveSystem({ id, lab, live }: CourseTopic): Promise<void> {
 /** The session keeps its run behind the live page, until a reload or a replayed incident replaces it. */
 function findPathOfBuiltSystem({ id, lab, build }: CourseTopic): string {
   const opened = getRunOfMainSession()
-  // The lab's path stands for an open scenario that is too large for a link.
+  // The lab's path is the placeholder for an open scenario that is too large for a link.
   if (opened !== undefined && builtInScenarioNameOf(opened) === build) return formatLink(opened) ?? `/${lab}`
   return builtSystemPaths.read(id) ?? `/${lab}/${build}`
 }

@@ -17,7 +17,7 @@ function findNextActivity(rules: BuilderRules, opened: LoadedRun): number {
   return step
 }
 
-/** Pauses or continues. A settled system runs again. With reduced motion, the clock stands still and the user moves it. */
+/** Pauses or continues. A settled system runs again. With reduced motion, only the user moves the clock. */
 export function toggleClock(): void {
   const [{ rules, isPaused }, opened] = [useClock.getState(), getRunOfMainSession()]
   if (rules === undefined || opened === undefined) return

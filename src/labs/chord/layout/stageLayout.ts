@@ -35,7 +35,7 @@ export interface ChordStageContent {
   /** All nodes of the run, so that no node moves when another joins. */
   readonly nodes?: readonly number[]
   /**
-   * Cards stand on the left of the ring, and a panel on its right. `reserved` leaves the panel's place empty.
+   * Cards are on the left of the ring, and a panel on its right. `reserved` leaves the panel's place empty.
    * With `beliefs`, the card outside the figure replaces the panel, and the ring keeps the panel's margins.
    */
   readonly aside: 'cards' | 'panel' | 'reserved' | 'beliefs' | 'none'

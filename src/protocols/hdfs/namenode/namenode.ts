@@ -270,8 +270,8 @@ function checkDatanodes(n: NamenodeState, settings: MapReduceSettings, ctx: MapR
   const missedHeartbeatsOf = (name: string) => n.tick - (n.datanodes[name]?.heard ?? 0) - 1
   const hasRecentHeartbeat = names.some((name) => missedHeartbeatsOf(name) < settings.patience)
   if (!hasRecentHeartbeat && !settings.isHdfsOnly) {
-    // In a scenario with a job, the simulation omits the heartbeats after the job. If all datanodes are silent, the job
-    // has probably ended, so no datanode is marked dead.
+    // With a job, heartbeats accompany the master's pings. If all datanodes are silent, the pings have probably stopped,
+    // so no datanode is marked dead.
     n.ticking = false
     ctx.note?.({ kind: 'datanodeChecksPaused' })
     return
