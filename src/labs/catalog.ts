@@ -89,19 +89,14 @@ export const COURSE_TOPICS: readonly CourseTopic[] = [
       'chord-fingers-80',
       'chord-lookup-54',
       'chord-join-50',
+      'chord-join-50-fingers',
       'chord-successor-lists',
-      'chord-replicas-15',
     ],
     highlights: { 'chord-join-50': 'Node 50 joins', 'chord-fingers-80': 'How fingers work' },
     live: 'live',
     more: {
-      'Lookups and joins': [
-        'directory',
-        'chord-lookup-37',
-        'chord-lookup-42',
-        'chord-lost-notify',
-        'chord-virtual-nodes',
-      ],
+      'Lookups and joins': ['directory', 'chord-lookup-37', 'chord-lookup-42', 'chord-lost-notify'],
+      'Replicas and load': ['chord-replicas-15', 'chord-virtual-nodes'],
       'Larger rings': ['chord-64-nodes', 'chord-half-fails', 'chord-4096-nodes'],
       'Known bugs in the original Chord (Zave)': [
         'chord-broken-two-rings',

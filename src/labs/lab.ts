@@ -6,7 +6,7 @@ import type { LabContentForWhyPanel } from '../features/why/labExplanations.ts'
 import type { ProblemFieldTexts } from '../problems/definition.ts'
 import type { BeliefSource } from '../scene/beliefs.ts'
 import type { BuilderRules } from '../scene/builder/builderRules.ts'
-import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
+import type { SharedLabViews } from '../scene/sharedLabViews.ts'
 import type { StackLayerView } from '../store/layerLens.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { ElementSize } from '../ui/hooks/useElementSize.ts'
@@ -173,7 +173,7 @@ export interface LabViews<State = unknown, Config = unknown, Action extends Scen
   extends LabContentForWhyPanel<State, Config>,
     LabQuizQuestionLoader<Config>,
     InvariantOptions<State, Config>,
-    TimelineLaneProvider<State, Config> {
+    SharedLabViews<State, Config> {
   /** The figure. It also provides the actions beside the narration. */
   readonly Stage: ComponentType
   /** The beliefs of the lab's nodes, for the card beside the figure and the first tab of the State panel. */

@@ -14,7 +14,7 @@ export interface SystemDefinition<System = unknown> extends FormDefinition<Syste
   describe(system: System): string
   /** Returns the texts of a scenario's system, or undefined if the fields cannot express it. */
   readScenario(scenario: Scenario): ProblemFieldTexts | undefined
-  /** If a run starts with only a part of the system that it is about, returns the scenario with the whole system. */
+  /** If a run does not start with exactly the system that it is about, returns the scenario with that system. */
   completeScenario?(scenario: Scenario): Scenario
   /** Returns the scenario whose initial system is that of a frame, for a system that the user's actions can change. */
   applyFrame?(scenario: Scenario, frame: World): Scenario

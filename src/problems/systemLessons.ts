@@ -8,7 +8,7 @@ interface SystemLessonEntry {
   load(): Promise<SystemLesson>
 }
 
-/** The lessons that offer "Use my numbers", by the name of their built-in scenario. */
+/** The lessons that offer "Use my numbers", by the name of their built-in scenario and in the order of "Next". */
 export const SYSTEM_LESSONS: Readonly<Record<string, SystemLessonEntry>> = {
   'chord-key-mapping': {
     topic: 'chord',
@@ -23,6 +23,10 @@ export const SYSTEM_LESSONS: Readonly<Record<string, SystemLessonEntry>> = {
     load: async () => (await import('./chord/lessons/lookupLesson.ts')).lookupLesson,
   },
   'chord-join-50': { topic: 'chord', load: async () => (await import('./chord/lessons/joinLesson.ts')).joinLesson },
+  'chord-join-50-fingers': {
+    topic: 'chord',
+    load: async () => (await import('./chord/lessons/joinFingersLesson.ts')).joinFingersLesson,
+  },
   'chord-successor-lists': {
     topic: 'chord',
     load: async () => (await import('./chord/lessons/successorListLesson.ts')).successorListLesson,

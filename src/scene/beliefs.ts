@@ -46,6 +46,8 @@ export interface BeliefSource<State = unknown, Config = unknown> {
   listBeliefs(state: State, self: Address, config: Config): NodeBeliefs<Belief<State>> | undefined
   /** Returns the node whose card is shown unless the user has selected another, such as the master. */
   findMainNode(frame: Frame<State>): Address | undefined
+  /** Whether a view of the figure takes the card's place. */
+  isReplaced?(toggles: Readonly<Record<string, boolean>>, config: Config): boolean
 }
 
 /** A belief that has been compared with a frame. */

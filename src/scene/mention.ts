@@ -18,7 +18,6 @@ export interface ItemMentionedInNarration {
 export interface NarrationHighlightTargets {
   readonly nodes: readonly string[]
   readonly messages: readonly MessageRecord[]
-  readonly steps: readonly number[]
   readonly lines: readonly string[]
   readonly fields: readonly string[]
   /** The step that the "Why?" panel explains for the mentioned item. Undefined if the item is a node. */
@@ -41,8 +40,7 @@ export function findNarrationHighlightTargets(
     )
     .flatMap(({ line }) => line ?? [])
   if (kind === 'node') {
-    const steps = step && String(step.node) === text ? [step.index] : []
-    return { nodes: [text], messages: [], steps, lines, fields: [] }
+    return { nodes: [text], messages: [], lines, fields: [] }
   }
   // In Predict mode, the narration asks about the next step, so it can mention the message that is about to arrive.
   const arriving = frame.revealsFuture ? undefined : findById(frame.inFlight, frame.next?.messageId)
@@ -53,7 +51,6 @@ export function findNarrationHighlightTargets(
     return {
       nodes: [from, to].map(String),
       messages: [arriving],
-      steps: [sentStep],
       lines: [],
       fields: [],
       origin: sentStep,
@@ -76,7 +73,6 @@ export function findNarrationHighlightTargets(
   return {
     nodes: [step?.node ?? [], ...messages.map(({ from, to }) => [from, to])].flat().map(String),
     messages,
-    steps: origin === undefined ? [] : [origin],
     lines,
     fields: kind === 'change' && step ? visibleStateChanges(step, frame.recording).map(({ field }) => field) : [],
     origin,

@@ -1,6 +1,7 @@
 import { cancelDrag } from './dragStore.ts'
 import { sendRequestToOpenMenu } from './menuRequest.ts'
-import { abortPlayback, isSteppingByKeySteps } from './player/player.ts'
+import { closeStepIfLeft } from './player/openedStep.ts'
+import { abortPlayback, isSteppingByKeySteps, usePlayer } from './player/player.ts'
 import { anyKeyStepShowsLogicalTime, mainSession, type SessionState } from './session/session.ts'
 import { resetSidebarForNewScenario, revealPane, useSidebar } from './sidebar.ts'
 import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, type ViewState } from './view.ts'
@@ -12,6 +13,7 @@ import { LOGICAL_TIME_DIAGRAM_CLOSED, mainView, type ViewState } from './view.ts
 export function connectStores(): void {
   mainSession.subscribe(onSessionChange)
   mainView.subscribe(onViewChange)
+  for (const store of [mainSession, mainView, usePlayer]) store.subscribe(closeStepIfLeft)
 }
 
 function onSessionChange(session: SessionState, { opened: before }: SessionState): void {

@@ -17,8 +17,6 @@ export interface StackLayerView {
   readonly part: Subprotocol
   /** The sidebar panes of the layer's lab to show, in addition to the invariants. */
   readonly panes: readonly PaneId[]
-  /** Whether the timeline shows the layer's tasks as bars, instead of its messages as arrows. */
-  readonly hasBars: boolean
   /** The names of the invariants to hide, because they are about other layers. */
   readonly hidden: readonly string[]
   /** Returns the views of all layers of the run, including this one. */

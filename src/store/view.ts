@@ -44,10 +44,10 @@ export type PageRoute =
 export interface ViewState {
   /** The node in the inspector. Undefined means the node of the current event. */
   readonly selected: Address | undefined
-  /** The message under the mouse pointer. Both the figure and the timeline highlight it. */
+  /** The message under the mouse pointer. Both the figure and Messages highlight it. */
   readonly hoveredMessage: MessageId | undefined
   /**
-   * The messages that belong to the sidebar item under the mouse pointer. Both the figure and the timeline highlight
+   * The messages that belong to the sidebar item under the mouse pointer. Both the figure and Messages highlight
    * them.
    */
   readonly markedMessages: ReadonlySet<MessageId>

@@ -3,7 +3,6 @@ import type { MessageId } from '../engine/kernel/instruction.ts'
 import type { MessageRecord } from '../engine/record/step.ts'
 import type { MutablePseudocodeLine } from '../engine/scenario/codeMutations.ts'
 import type { ItemMentionedInNarration } from '../scene/mention.ts'
-import type { SpaceTimeLayout } from '../scene/timeline/spaceTimeLayout.ts'
 import type { StepAxis } from '../scene/timeline/stepAxis.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 import type { HtmlElementRef } from './hooks/useElementSize.ts'
@@ -25,8 +24,8 @@ export interface FeaturePropsBySlotName {
   SidebarFooter: object
   /** Stays at the bottom of every pane of a lab, except the Invariants pane. */
   SidebarAlert: { opened: LoadedRun; rows: readonly InvariantAtCursor[] }
-  /** SVG on top of the timeline. `trackY` is the y coordinate for a node that has no lane. */
-  TimelineOverlay: { axis: StepAxis; layout: SpaceTimeLayout; trackY: number }
+  /** SVG on top of the timeline. `trackY` is the y coordinate of its track. */
+  TimelineOverlay: { axis: StepAxis; trackY: number }
   /** SVG that moves with a message in the figure. `x` and `y` are relative to the message's center. */
   MessageBadge: { message: MessageId; x: number; y: number }
   /** Appears after the list of messages in flight. */

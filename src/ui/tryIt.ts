@@ -1,4 +1,4 @@
-import type { TimelineLaneProvider } from '../scene/timeline/spaceTimeLayout.ts'
+import type { SharedLabViews } from '../scene/sharedLabViews.ts'
 import type { LoadedRun } from '../store/session/openRun.ts'
 /** Adapts the shared entries of the More menu to a lab. */
 export interface TryItTabOptions {
@@ -19,7 +19,7 @@ export interface TryItTabOptions {
 /** The current run and the parts of its lab that the entries of the More menu read. */
 export interface TryItTabInputs {
   readonly opened: LoadedRun
-  readonly views: TimelineLaneProvider & { readonly tryIt?: TryItTabOptions }
+  readonly views: SharedLabViews & { readonly tryIt?: TryItTabOptions }
 }
 
 /**

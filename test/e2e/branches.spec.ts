@@ -6,7 +6,7 @@ import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, frameOf, pointersOf, setTableView } from './support/stepping.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the model of join(50) after an action on notify(50), the only message in flight at step 10. */
 async function afterMessageAction(action: object) {

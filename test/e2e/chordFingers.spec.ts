@@ -8,10 +8,12 @@ import { setLayer } from './support/stageMenus.ts'
 import { frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('C4 (CS162 slide 29): node 80 builds its finger table entry by entry', async ({ page }) => {
   const model = await modelOf('chord-fingers-80')
+  // Beside the side panel, only a smaller ring leaves the table the width for its calculations.
+  await page.setViewportSize({ width: 1440, height: 732 })
   await open(page, '#/chord/chord-fingers-80/13')
   await dht.node(page, 80).click()
   await expect(chord.fingerRow(page, 0)).toContainText('80 + 1 = 81')
@@ -162,5 +164,24 @@ test.describe('on a phone', () => {
       await open(page, `#/chord/chord-fingers-80/${step}`)
       await expect(page.locator('[data-stage] svg').getByText(/\+ ?16$/)).toBeVisible()
     }
+  })
+})
+
+test.describe('without a side panel', () => {
+  // With reduced motion, the clock waits for the user.
+  test.use({ preferences: {}, contextOptions: { reducedMotion: 'no-preference' } })
+
+  test('all finger tables take the place of the beliefs, and show the repair after a crash', async ({ page }) => {
+    await open(page, '#/chord/chord-build')
+    await expect(page.locator('[data-belief-card]')).toBeVisible()
+    await chord.allFingersView(page).click()
+    await expect(chord.allFingers(page)).toBeVisible()
+    await expect(page.locator('[data-belief-card]')).toHaveCount(0)
+    await dht.node(page, 21).click()
+    await chord.crashButton(page).click()
+    await expect(chord.tablesWithStaleEntry(page)).toHaveText(['3', '41'])
+    await expect(chord.movedRangeNote(page, '(3, 21]')).toBeVisible()
+    await expect(chord.changedFingers(page, 3)).toHaveText(Array(5).fill(/21.*41/), { timeout: 30_000 })
+    await expect(chord.tablesWithStaleEntry(page)).toHaveCount(0, { timeout: 30_000 })
   })
 })

@@ -25,7 +25,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const lookup = (page: Page, routing: string) => page.locator(`[data-lookup="${routing}"]`)
 const paths = (page: Page, side: string) => page.locator(`[data-path][data-side="${side}"]`)

@@ -1,6 +1,6 @@
 import { expect, openAsUser, test } from './support/fixtures.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('C5 (CS162 slide 30): node 8 concatenates its successor and the list that the successor sent', async ({
   page,

@@ -8,7 +8,7 @@ import { TABLE_VIEW } from './locators/topics.ts'
 import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { clickMoreAction, setLayer } from './support/stageMenus.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const NOTE = `<img src=x> ${'long '.repeat(60)}end`
 const SOURCE = `export default {

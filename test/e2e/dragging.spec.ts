@@ -14,7 +14,7 @@ import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep, pointersOf, pressTo, setTableView } from './support/stepping.ts'
 import { branchActionKinds } from './support/url.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const narration = (page: Page) => common.narration(page)
 const branch = (page: Page) => common.branchMenu(page, 2, 2)

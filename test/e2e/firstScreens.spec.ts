@@ -2,6 +2,7 @@ import type { Locator, Page } from '@playwright/test'
 import { COURSE_TOPICS, type CourseTopic } from '../../src/labs/catalog.ts'
 import { common } from './locators/common.ts'
 import { home } from './locators/home.ts'
+import { messages } from './locators/messages.ts'
 import { sliderScreen } from './locators/quorum.ts'
 import { findClippedPanes, keyObjectVisibility, listControls } from './support/firstScreen.ts'
 import { expect, openAsUser, test, waitUntilReady } from './support/fixtures.ts'
@@ -55,7 +56,8 @@ for (const topic of COURSE_TOPICS) {
     await openTopic(page, topic)
     const controls = await page.evaluate(listControls)
     expect(controls.length).toBeGreaterThan(0)
-    expect.soft(controls.length, controls.join(' | ')).toBeLessThanOrEqual(MAX_CONTROLS)
+    const others = controls.filter((name) => !messages.levelsOfDetail.includes(name))
+    expect.soft(others.length, others.join(' | ')).toBeLessThanOrEqual(MAX_CONTROLS)
 
     for (const size of DESKTOPS) {
       await resize(page, size)

@@ -152,7 +152,7 @@ test('a phone shows one panel at a time', async ({ page }) => {
   for (const panel of ['Code', 'Messages', 'Checks', 'Messages']) {
     await page.locator(`[data-toggle="${panel}"]`).click()
     expect(await openPanels(page)).toEqual([panel])
-    await expect(page.locator('main > aside, [data-drawer]')).toHaveCount(1)
+    await expect(page.locator('main > aside, [data-messages]')).toHaveCount(1)
     expect((await figureBox(page)).height).toBeGreaterThan(220)
   }
 })

@@ -1,7 +1,9 @@
 import type { Page } from '@playwright/test'
 import { buildHdfsViewModel } from '../../src/labs/hdfs/model/hdfsViewModel.ts'
 import { explainPlacementRule } from '../../src/labs/hdfs/model/placementReasons.ts'
+import { rectsOverlap } from '../../src/scene/graphics/geometry.ts'
 import { build } from './locators/build.ts'
+import { common } from './locators/common.ts'
 import { actions, hdfs, job } from './locators/mapreduce.ts'
 import { expect, open, openAsUser, showSummary, test } from './support/fixtures.ts'
 import { openFromPicker, seek, stepOnLine } from './support/mapreduce.ts'
@@ -10,7 +12,7 @@ import { clickMoreAction } from './support/stageMenus.ts'
 import { lastStep, pressTo } from './support/stepping.ts'
 
 // Without motion, each step is drawn in its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('a file is written and read back', async ({ page }) => {
   await open(page, '#/mapreduce/mapreduce-hdfs-write/0')
@@ -130,3 +132,20 @@ for (const viewport of [
     test('add a file and a datanode, ask for reasons, and crash a rack', ({ page }) => expectGestures(page))
   })
 }
+
+test.describe('without a panel', () => {
+  test.use({ preferences: {} })
+  test('a block offers its own action first, and a rack’s buttons lie on no other rack', async ({ page }) => {
+    await openAsUser(page, '#/mapreduce/mapreduce-hdfs-build')
+    await settle(page)
+    await page.locator('[data-block="blk_1 w1"]').click()
+    await expect(common.nodeButtons(page).getByRole('button')).toHaveText(hdfs.buttonsOfFirstBlockOnW1)
+    for (const rack of ['r1', 'r2', 'r3']) {
+      await page.keyboard.press('Escape')
+      await hdfs.rackName(page, rack).click({ force: true })
+      const buttons = await common.nodeButtons(page).boundingBox()
+      for (const other of await page.locator(`[data-rack]:not([data-rack="${rack}"])`).all())
+        expect(rectsOverlap(buttons, await other.boundingBox()), rack).toBe(false)
+    }
+  })
+})

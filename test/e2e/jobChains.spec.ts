@@ -6,7 +6,7 @@ import { seek } from './support/mapreduce.ts'
 import { modelOf } from './support/model.ts'
 
 // Beside a panel, only a large window has space for the output files during the map phase.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, viewport: { width: 1920, height: 1080 } })
+test.use({ preferences: { sidePanel: 'State' }, viewport: { width: 1920, height: 1080 } })
 
 test('the figure follows a chain from job to job, and the sidebar lists the HDFS bytes of each job', async ({
   page,

@@ -8,7 +8,7 @@ import { expectSameHash } from './support/sameHash.ts'
 import { expectStep, frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Table C3: for each slide, the step that matches its picture and the pointers that it shows. */
 const slides = [

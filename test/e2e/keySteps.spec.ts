@@ -7,8 +7,6 @@ import { changeSettings } from './support/header.ts'
 import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, lastStep, pressTo } from './support/stepping.ts'
 
-test.use({ preferences: { showsMessages: true } })
-
 test('a lecturer moves through join(50) by key steps, by a single event, and backward', async ({ page }) => {
   const model = await modelOf('chord-join-50')
   const narration = plainNarration(page)
@@ -23,15 +21,15 @@ test('a lecturer moves through join(50) by key steps, by a single event, and bac
   await test.step('a second key press during the transition completes it and moves to the next key step', async () => {
     await page.keyboard.press('ArrowRight')
     await page.keyboard.press('ArrowRight')
-    await expectStep(page, 11)
+    await expectStep(page, 12)
     await expect(narration).toHaveText(claims[3])
   })
 
   await test.step('Shift moves by one event, and the narration describes events between key steps', async () => {
     await page.keyboard.press('Shift+ArrowRight')
-    await expectNarration(page, model, 12)
+    await expectNarration(page, model, 13)
     await page.keyboard.press('ArrowLeft')
-    await expectStep(page, 11)
+    await expectStep(page, 12)
   })
 
   await test.step('presenter mode shows the key steps but hides the next headline', async () => {

@@ -10,7 +10,7 @@ import { questionBefore } from './support/questions.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep, pressTo } from './support/stepping.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('the keyboard steps, jumps between milestones, and goes to the start and the end', async ({ page }) => {
   await open(page, '#/chord/chord-join-50')
@@ -116,11 +116,12 @@ test('navigation through the ring, messages, pseudocode lines, invariants and th
     await expectStep(page, 16)
   })
 
-  await test.step('hovering over a message highlights it in the figure and the space-time diagram', async () => {
+  await test.step('hovering over a message highlights it in the figure and the sequence diagram', async () => {
     await open(page, '#/chord/chord-join-50/10')
+    await showPanel(page, 'Messages')
     await page.locator('[data-flying]').hover()
     const id = await page.locator('[data-flying]').getAttribute('data-flying')
-    await expect(page.locator(`[data-message="${id}"][data-highlighted]`).first()).toBeVisible()
+    await expect(page.locator(`[data-arrow="${id}"][data-highlighted]`)).toBeVisible()
   })
 
   await test.step('a pseudocode line jumps to the next step that runs it, and an invariant jumps to where its verdict changes', async () => {

@@ -6,7 +6,7 @@ import { expectNarration, modelOf, plainNarration } from './support/model.ts'
 import { expectStep, frameOf, pressTo } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const LARGE = '#/chord/chord-4096-nodes'
 const zoomOf = async (page: Page) => Number(await page.locator('[data-zoom]').getAttribute('data-zoom'))

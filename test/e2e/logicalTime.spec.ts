@@ -37,7 +37,6 @@ test('each key step of the lesson sets up the diagram, also after the user has c
 test('the Tools menu opens the diagram in another lab, and a reload restores it', async ({ page }) => {
   await open(page, '#/chord/chord-join-50/8')
   await startTool(page, 'logical-time')
-  await expect(page.locator('[data-diagram]')).toHaveCount(0)
   await event(page, 'c').click()
   await event(page, 'a').click()
   await logicalTime.vector(page).click()

@@ -5,7 +5,7 @@ import { actions, forms } from './locators/manualActions.ts'
 import { expect, expectInvariant, open, showState, test } from './support/fixtures.ts'
 import { expectStep, lastStep } from './support/stepping.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const crashed = { parent: 0, action: { do: 'crash', node: 'master', at_step: 60 } }
 const masterDown = `#/mapreduce/mapreduce-word-count/60/${compressForUrl({ v: 2, branches: [crashed], current: 1 })}`

@@ -27,7 +27,7 @@ import { setLayer } from './support/stageMenus.ts'
 import { expectStep, frameOf, lastStep, pressTo } from './support/stepping.ts'
 
 // Without motion, each step is drawn in its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const WORD_COUNT = '#/mapreduce/mapreduce-word-count'
 const FIRST_OUTPUT = 'a4any1be4by1is2it2'
@@ -176,7 +176,6 @@ test('a failed worker and a slow worker', async ({ page }) => {
     await open(page, `#/mapreduce/mapreduce-worker-crash/${noticed}`)
     await expectWorkerStatus(page, model, noticed, 'w3')
     await expect(job.task(page, 'm2')).toContainText(/w3 ✕.*w4/)
-    await expect(page.locator('[data-bar][data-tone="again"]')).toHaveCount(1)
     const frame = await frameOf(page)
     await page.reload()
     await waitUntilReady(page)

@@ -6,7 +6,7 @@ import { modelOf } from './support/model.ts'
 import { setLayer } from './support/stageMenus.ts'
 import { pressTo } from './support/stepping.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('built-in jobs: the execution overview, an index, a search, and a combiner that changes the result', async ({
   page,

@@ -4,7 +4,7 @@ import { GERMAN, GERMAN_FILES } from '../support/germanText.ts'
 import { common } from './locators/common.ts'
 import { job, result } from './locators/mapreduce.ts'
 import { keySteps } from './locators/presenting.ts'
-import { expect, open, showPanel, test, waitUntilReady } from './support/fixtures.ts'
+import { expect, open, test, waitUntilReady } from './support/fixtures.ts'
 import { modelOf } from './support/model.ts'
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } })
@@ -26,9 +26,7 @@ async function expectGermanSplit(page: Page) {
   await expect(job.split(page, 0)).toContainText(/Für\s*große\s*Texte/)
   // The mode decides whether the nodes are drawn, and thus how much text fits in a split.
   await page.locator('main[data-recording=false]').waitFor()
-  await showPanel(page, 'Messages')
   await keySteps.switchOff(page).click()
-  await common.panelToggle(page, 'Messages').click()
   await waitUntilReady(page)
   await expect(job.split(page, 0)).toContainText(job.splitTitle(0))
   return page.locator('[data-split]').allTextContents()

@@ -297,7 +297,7 @@ test('dropping an offer creates a branch, and the link restores it', async ({ pa
   const { id, sentStep } = model.recording.messages.find(({ message }) => message.kind === 'offer')
   await open(page, `#/mesos/${LECTURE}/${sentStep}`)
   const offer = common.figure(page).locator(`[data-message="${id}"]`)
-  await offer.click()
+  await ui.ticket(page).click()
   await common.dropItem(page).click()
   await expectNarration(page, model.withActions({ do: 'drop', message: id, at_step: sentStep }), sentStep + 1)
   await expect(offer).toHaveAttribute('data-tone', 'lost')
@@ -321,7 +321,8 @@ test('menus drop a message, crash and recover the master, and crash an agent; al
     await item(page).click()
   }
   await open(page, `#/mesos/${LECTURE}/${sentStep}`)
-  await choose(common.figure(page).locator(`[data-message="${id}"]`), common.dropItem)
+  await expect(ui.ticket(page)).toHaveAttribute('data-message', String(id))
+  await choose(ui.ticket(page), common.dropItem)
   await expect(common.branchMenu(page, 2, 2)).toBeVisible()
   await choose(ui.node(page, 'master'), common.crashItem)
   await expect(ui.node(page, 'master')).toHaveAttribute('data-standing', 'down')
@@ -419,11 +420,11 @@ test('hundreds of agents are drawn as squares, and clicking one shows its tasks'
   await open(page, '#/mesos/mesos-200-agents/2604')
   await showState(page)
   await expect(page.getByText(summarizeAgentUsage(allocated))).toBeVisible()
-  // This step involves S151, which is outlined. S150 is to its left.
+  // This step involves S151, which is outlined. S152 is to its right.
   const outline = await page.locator('svg rect[data-node="S151"]').boundingBox()
   if (outline === null) throw new Error('S151 has no outline')
-  await page.mouse.click(outline.x - 12, outline.y + 12)
-  await expect(page.locator('[data-inspected="S150"]')).toContainText('Hadoop')
+  await page.mouse.click(outline.x + outline.width + 12, outline.y + 12)
+  await expect(page.locator('[data-inspected="S152"]')).toContainText('Hadoop')
 
   await test.step('an agent can be found by its name', async () => {
     await ui.findAgent.open(page).click()

@@ -2,7 +2,7 @@ import { dht } from './locators/chord.ts'
 import { common } from './locators/common.ts'
 import { expect, open, showState, test } from './support/fixtures.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true } })
+test.use({ preferences: { sidePanel: 'State' } })
 
 // SHA-1 of "rose" begins with 0x7b: its leading six bits are 30.
 for (const place of ['chord/chord-lookup-37', 'overlays/overlays-pastry-lookup']) {

@@ -9,7 +9,7 @@ import { setTableView } from './support/ringTable.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 import { expectStep } from './support/stepping.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('D5, CAN: a lookup goes from zone to zone; a crashed node’s zone is taken over', async ({ page }) => {
   await open(page, '#/overlays/overlays-can-lookup/0')

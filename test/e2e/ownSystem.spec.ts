@@ -34,6 +34,12 @@ test('a lesson runs on the user’s ring, survives a reload, and leads to the ne
   await page.keyboard.press('End')
   await expect(common.narration(page)).toContainText(ownSystem.joinComplete)
   await ownSystem.nextLesson(page).click()
+  await expect(page).toHaveTitle(ownSystem.joinFingersTitle('N80'))
+  await expect(common.narration(page)).toContainText(ownSystem.noFingerYet)
+  await page.keyboard.press('End')
+  await expect(common.narration(page)).toContainText(ownSystem.fewerHops)
+  await page.keyboard.press('ArrowRight')
+  await ownSystem.nextLesson(page).click()
   await expect(page).toHaveTitle(ownSystem.successorListTitle('N70'))
 
   await page.evaluate(() => (location.hash = '#/chord/chord-fingers-80'))

@@ -2,7 +2,6 @@ import { readFile } from 'node:fs/promises'
 import type { Page } from '@playwright/test'
 import { sentenceToText } from '../../src/engine/record/stepNote.ts'
 import { explainCorrectAnswer } from '../../src/features/predict/answers.ts'
-import { formatStepNumber } from '../../src/scene/stepNumber.ts'
 import { predict, SPOILERS } from './locators/exercises.ts'
 import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, showPanel, test } from './support/fixtures.ts'
@@ -84,9 +83,7 @@ for (const [name, step] of [
       SPOILERS[name].exec(await page.evaluate(() => document.body.innerHTML + document.body.textContent))?.[0]
     expect(await findSpoiler()).toBeUndefined()
     await expect(page.locator('[data-tense="future"]')).toHaveCount(0)
-    await expect(predict.eventTable(page).getByRole('rowheader').last()).toHaveText(
-      formatStepNumber(model.recording, step),
-    )
+    await expect(page.locator('[data-messages]')).toHaveCount(0)
     const figure = await measureFigure(page)
     await answer.click()
     await expect(predict.score(page, 1, 1)).toBeVisible()

@@ -26,7 +26,7 @@ import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep, frameOf, pressTo, setTableView } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 async function goToEnd(page: Page) {
   await common.stepSlider(page).press('End')

@@ -8,7 +8,7 @@ import { expectNarration, modelOf } from './support/model.ts'
 import { expectStep } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const { region, verdict, operation } = historyPane
 const historyTab = (page: Page) => quorum.historyTab(common.sidebarTabs(page))
@@ -45,13 +45,14 @@ test('a violated invariant opens the history at the step that is not linearizabl
 })
 
 test('operations: their messages, their order, their keys, and scrolling', async ({ page }) => {
-  await test.step('an operation highlights its messages in the timeline', async () => {
+  await test.step('an operation highlights its messages in Messages', async () => {
     await open(page, '#/quorum/quorum-new-then-old/14')
     await historyTab(page).click()
+    await common.panelToggle(page, 'Messages').click()
     await operation(page, BOB).hover()
-    const lines = page.locator('[data-diagram] [data-highlighted]')
+    const lines = page.locator('[data-arrow][data-highlighted]')
     await expect(lines).toHaveCount(4)
-    const ids = await lines.evaluateAll((all) => all.map((item) => (item as SVGElement).dataset.message))
+    const ids = await lines.evaluateAll((all) => all.map((item) => (item as SVGElement).dataset.arrow))
     await historyTab(page).hover()
     await expect(lines).toHaveCount(0)
     // The keyboard highlights and lists the same messages.

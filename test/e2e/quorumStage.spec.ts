@@ -18,7 +18,7 @@ import { expectNarration, modelOf, type RunModel } from './support/model.ts'
 import { expectStep, frameOf, lastStep, pressTo, setTableView } from './support/stepping.ts'
 
 // Without motion, a step shows its final state at once.
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const { node } = quorum
 const goToEnd = (page: Page) => common.stepSlider(page).press('End')
@@ -68,8 +68,6 @@ test('missed writes: hints, siblings, read repair, anti-entropy, and a lost disk
     await showState(page)
     await expect(page.locator('[data-field="sibling pen"]')).toContainText('[bob 1]')
     await expect(page.locator('[data-field="sibling book"]')).toContainText('[alice 1]')
-    // Above the Messages drawer, a replica is too small for the whole merged value.
-    await common.panelToggle(page, 'Messages').click()
     await goToEnd(page)
     await expect(node(page, 'N1')).toHaveAttribute('data-value', 'book+pen')
   })

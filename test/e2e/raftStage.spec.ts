@@ -5,7 +5,7 @@ import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { expectNarration, modelOf } from './support/model.ts'
 import { clickMoreAction } from './support/stageMenus.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('Raft, §5.2: a candidate with a majority of the votes becomes the leader', async ({ page }) => {
   const model = await modelOf('raft-election')

@@ -2,7 +2,7 @@ import { expect, open, test } from './support/fixtures.ts'
 import { lastStep } from './support/stepping.ts'
 
 test.use({
-  preferences: { sidePanel: 'State', showsMessages: true },
+  preferences: { sidePanel: 'State' },
   contextOptions: { reducedMotion: 'no-preference' },
 })
 

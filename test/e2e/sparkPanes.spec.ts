@@ -13,7 +13,7 @@ const UNFINISHED = 'sc.parallelize([1,'
 const LAZY_RESULTS = ['3', '["network","memory","disk"]']
 const DOUBLE = 'const numbers = sc.parallelize([1, 2, 3], 2)\nnumbers.map((n) => n * 2).collect()'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 async function runProgram(page: Page, program: string) {
   await programEditor.openButton(page).click()
@@ -88,14 +88,12 @@ test('cache() can be removed from a lesson and put back', async ({ page }) => {
   await expect(page).toHaveURL(/spark-lazy/)
 })
 
-test('a crash shows a failed task on the timeline, and the results stay the same', async ({ page }) => {
+test('after a crash during a task, the results stay the same', async ({ page }) => {
   const model = await modelOf('spark-lazy')
   await open(page, `${LAZY}/${model.findStep(({ node, after }) => node === 'E1' && after.running !== null)}`)
   await sparkPanes.crashButton(page).click()
   await page.locator('form button[type=submit]').click()
   await expectFinalResults(page, LAZY_RESULTS)
-  await expect(page.locator('[data-bar][data-tone="failed"]')).toHaveAttribute('data-lane-of', 'E1')
-  await expect(page.locator('[data-bar][data-tone="again"]')).toHaveCount(1)
 })
 
 test('the link carries an edited program, without the headlines of the lesson', async ({ page }) => {

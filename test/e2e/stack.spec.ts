@@ -10,7 +10,7 @@ import { findLayoutProblems } from './support/layoutProblems.ts'
 import { modelOf, plainNarration, type RunModel } from './support/model.ts'
 import { expectSameHash } from './support/sameHash.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const recorded = (page: Page) => page.locator('main[data-recording=false]').waitFor()
 

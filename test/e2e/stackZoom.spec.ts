@@ -5,7 +5,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { enterPresenterMode, expect, open, test } from './support/fixtures.ts'
 import { expectStep } from './support/stepping.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const RUN = '#/stack/stack-word-count'
 

@@ -11,7 +11,7 @@ import { expect, open, showInvariants, test, waitUntilReady } from './support/fi
 import { changeSettings } from './support/header.ts'
 
 test.use({
-  preferences: { sidePanel: 'State', showsMessages: true },
+  preferences: { sidePanel: 'State' },
   contextOptions: { reducedMotion: 'reduce' },
   viewport: { width: 1920, height: 1080 },
 })

@@ -7,7 +7,7 @@ import { expect, open, test } from './support/fixtures.ts'
 import { changeSettings } from './support/header.ts'
 import { setLayer } from './support/stageMenus.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 test('K4, Extreme Computing: a page waits for its slowest service, and hedging reduces the tail latency', async ({
   page,

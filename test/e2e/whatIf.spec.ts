@@ -12,7 +12,7 @@ import {
 } from './support/fixtures.ts'
 import { expectNarration, labelOf, modelOf, plainNarration } from './support/model.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 const RUN = '#/quorum/quorum-new-then-old/12'
 
@@ -36,12 +36,11 @@ test('12 of the 24 delivery orders return the old value, and an outcome can be p
   await expect(page.getByRole('row').filter({ hasText: labelOf(model, 'Linearizable') })).toContainText(/NIL.*12/)
   await expectNoViolations(page, 'what could happen')
 
-  // Hovering over an outcome numbers the messages in the figure and on the timeline.
+  // Hovering over an outcome numbers the messages in the figure.
   await old.hover()
   await expect(page.locator('[data-stage] [data-arrives]')).toHaveCount(4)
   const [read] = model.recording.inFlightAt(12).filter(({ message }) => message.kind === 'read')
   await expect(page.locator(`[data-stage] [data-message="${read.id}"]`)).toHaveText(/1$/)
-  await expect(page.locator('[data-part="timeline"] [data-arrives]')).toHaveText(['1', '2', '3', '4'])
 
   await whatIf.watch(fresh).click()
   await expect(page.locator('[data-futures]')).toHaveCount(0)

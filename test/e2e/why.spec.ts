@@ -8,7 +8,7 @@ import { expectNoViolations } from './support/accessibility.ts'
 import { expect, open, showPanel, test } from './support/fixtures.ts'
 import { modelOf, type RunModel } from './support/model.ts'
 
-test.use({ preferences: { sidePanel: 'State', showsMessages: true }, contextOptions: { reducedMotion: 'reduce' } })
+test.use({ preferences: { sidePanel: 'State' }, contextOptions: { reducedMotion: 'reduce' } })
 
 /** Returns the causes or the effects of a step, as the pane lists them. */
 function explain({ protocol, scenario, recording }: RunModel, story: typeof traceCauses, step: number) {
@@ -17,16 +17,18 @@ function explain({ protocol, scenario, recording }: RunModel, story: typeof trac
   return [...story(run, recording.step(step))].filter((link) => link !== undefined)
 }
 
-test('hovering over a node in the sentence highlights it in the figure, code and timeline, and hovering over a message highlights it in the sentence', async ({
+test('hovering over a node in the sentence highlights it in the figure, code and Messages, and hovering over a message highlights it in the sentence', async ({
   page,
 }) => {
   await open(page, '#/chord/chord-join-50/15')
   await showPanel(page, 'Code')
+  await showPanel(page, 'Messages')
+  await expect(page.locator('[data-lane-of="50"]')).toBeVisible()
   const sentence = common.narration(page)
   await sentence.getByText('50', { exact: true }).first().hover()
   await expect(page.locator('[data-node="8"]')).toHaveCSS('opacity', '0.25')
   await expect(page.locator('[data-node="50"]')).toHaveCSS('opacity', '1')
-  await expect(page.locator('[data-lane][data-meant]')).toHaveAttribute('data-lane', '50')
+  await expect(page.locator('[data-lane-of][data-meant]')).toHaveAttribute('data-lane-of', '50')
   await expect(page.locator('[data-line][data-meant]').last()).toContainText('notify(')
   await page.locator('[data-figure] [data-message]').hover()
   await expect(sentence.locator('[data-meant]')).toHaveText('notify(44)')

@@ -110,7 +110,8 @@ const GESTURES = {
         ...model.racks.map(({ name }) => idOfRack(name)),
         ...model.blocks.map(({ id }) => id),
       ]
-      return pick(buildHdfsMenu(pick(ids, a), frame, model, undefined), b)?.run
+      const item = pick(buildHdfsMenu(pick(ids, a), frame, model, undefined), b)
+      return item?.disabled ? undefined : item?.run
     },
   ],
 }

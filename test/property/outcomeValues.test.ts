@@ -23,7 +23,16 @@ const upTo = (max) => fc.integer({ min: 1, max })
 const TOPICS = [
   {
     prefix: 'chord',
-    lessons: ['join-50', 'lookup-54', 'lookup-42', 'replicas-15', 'successor-lists', 'fingers-80', 'key-mapping'],
+    lessons: [
+      'join-50',
+      'lookup-54',
+      'lookup-42',
+      'replicas-15',
+      'successor-lists',
+      'fingers-80',
+      'key-mapping',
+      'join-50-fingers',
+    ],
     settings: optional({ successors: fc.constant(3), replicas: fc.constant(1), mode: fc.constant('iterative') }),
     readers: CHORD_READERS,
   },

@@ -65,11 +65,22 @@ function checkReason(placement, { task, attempt, worker, locality, backup, maste
         : state === 'failed' && worker === failedOn
     expect(attempts.slice(0, attempt).some(isCause), text).toBe(true)
   }
-  expect(says('first idle worker') || says('fewest running tasks')).toBe(locality === null)
+  const saysIdle = says('first idle worker') || says('idle; ')
+  expect(saysIdle || says('fewest running tasks')).toBe(locality === null)
   if (locality === null) {
     const loadOf = (name) => tasksOf(name, 'maps').length + tasksOf(name, 'reduces').length
     const others = Object.keys(workers).filter((name) => isFree(name, 'reduces') && !hasTried(name))
-    expect(says('first idle worker')).toBe(loadOf(worker) === 0)
+    expect(saysIdle).toBe(loadOf(worker) === 0)
+    const earlier = Object.keys(workers).slice(0, Object.keys(workers).indexOf(worker))
+    expect(says('first idle worker')).toBe(saysIdle && earlier.length === 0)
+    const [, ...clauses] = formatReasonForWorker(placement).split('; ')
+    const sizeOf = (clause) => Number(/(\d+) workers/.exec(clause)?.[1] ?? namesIn(clause).length)
+    expect(clauses.reduce((sum, clause) => sum + sizeOf(clause), 0)).toBe(saysIdle ? earlier.length : 0)
+    for (const clause of clauses)
+      for (const name of namesIn(clause)) {
+        const truth = { busy: loadOf(name) > 0, dead: !workers[name].alive, tried: hasTried(name) }
+        expect(truth[clause.split(' ').at(-1)], text).toBe(true)
+      }
     if (attempt === 0 && loadOf(worker) === 0) expect(others.find((name) => loadOf(name) === 0)).toBe(worker)
     return expect(others.filter((name) => loadOf(name) < loadOf(worker))).toEqual([])
   }
@@ -129,6 +140,7 @@ test('every stated reason for a placement agrees with the facts of the scheduler
     new Set([
       'already tried',
       'first idle worker',
+      'idle; ',
       'fewest running tasks',
       'marked dead',
       'no free slot',

@@ -19,15 +19,11 @@ export const AREAS = {
   presenter: { box: { width: 1920, height: 760 }, textScale: 2.08, maxTextScale: 2.1 },
 }
 
-/** Returns the input of the scene at each key step of a scenario. */
-export function listSceneInputs(
-  scenario: Scenario,
-  toggleOptions: readonly FigureToggle[],
-  area = AREAS.desktop,
-): SceneInput<never, never>[] {
+/** Records a scenario, and returns its run as the page opens it. */
+export function loadRunOf(scenario: Scenario): LoadedRun {
   const protocol = getLoadedProtocol(scenario.lab)
   const recording = recorded(protocol, scenario)
-  const opened: LoadedRun = {
+  return {
     source: { builtIn: undefined },
     protocol,
     scenario,
@@ -40,6 +36,15 @@ export function listSceneInputs(
     isRecording: false,
     frame: recording.frame(0),
   }
+}
+
+/** Returns the input of the scene at each key step of a scenario. */
+export function listSceneInputs(
+  scenario: Scenario,
+  toggleOptions: readonly FigureToggle[],
+  area = AREAS.desktop,
+): SceneInput<never, never>[] {
+  const opened = loadRunOf(scenario)
   const defaults = Object.fromEntries(toggleOptions.map(({ name, on }) => [name, on]))
   return keyStepsOfRun(opened).map(({ step, definition }) => {
     const atStep = { ...opened, cursor: step, frame: opened.recording.frame(step) }

@@ -6,6 +6,7 @@ import { useCamera, ZOOM_STEP_FACTOR } from '../../store/cameraStore.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
 import { isEmbedded } from '../../store/embedded.ts'
 import { applyViewTogglesOfKeyStep, findDisplayedKeyStep } from '../../store/player/keyStepDisplay.ts'
+import { closeOpenedStep, getOpenedStep } from '../../store/player/openedStep.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { mainSession } from '../../store/session/session.ts'
@@ -126,6 +127,11 @@ export const commandsWithShortcuts: readonly AppCommand[] = [
       run: openSpeakerViewBesidePresentation,
     },
     'whole-page': onEscape('End the tour', endTour, isTourActive),
+    'close-step': onEscape(
+      'Close the opened step',
+      () => closeOpenedStep(),
+      () => getOpenedStep() !== undefined,
+    ),
     'follow-nothing': onEscape(
       'Stop following the word in MapReduce',
       () => view().followWord(undefined),

@@ -1,7 +1,9 @@
 import { QUIZ_COMMANDS } from '../../features/predict/quizControls.ts'
 import { isOnClock } from '../../store/clock/clockState.ts'
 import { toggleClock } from '../../store/clock/toggleClock.ts'
+import { isEmbedded } from '../../store/embedded.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { canOpenStep, getOpenedStep, stepThroughOpenedStep, toggleOpenedStep } from '../../store/player/openedStep.ts'
 import { getPageNavigationHandlers, type TimelineNavigationAction } from '../../store/player/pageStepHandlers.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
@@ -61,13 +63,18 @@ function onPageOrRun(
   }
 }
 
-/** Extends a step command so that it also moves through the screens of a lecture. */
+/** Extends a step command so that it also moves through an opened step, and through the screens of a lecture. */
 function withLectureNavigation(direction: -1 | 1, steps: CommandBehavior): CommandBehavior {
   return {
-    run: () => (doesArrowKeyChangeLectureScreen(direction) ? stepThroughLecture(direction) : steps.run()),
+    run() {
+      if (stepThroughOpenedStep(direction)) return
+      if (doesArrowKeyChangeLectureScreen(direction)) stepThroughLecture(direction)
+      else steps.run()
+    },
     // Keep "forward" enabled while the run is still being recorded. The command then waits for the next step.
     enabled: () =>
       steps.enabled() ||
+      getOpenedStep() !== undefined ||
       doesArrowKeyChangeLectureScreen(direction) ||
       (direction > 0 && player().isWaitingForRecording()),
   }
@@ -130,6 +137,13 @@ export const stepCommands: readonly AppCommand[] = [
   // runs.
   ...QUIZ_COMMANDS.map(featureCommandToAppCommand),
   ...defineCommands('steps', {
+    'open-step': {
+      title: 'Open or close this step',
+      keys: ['m'],
+      keywords: 'messages sequence diagram',
+      run: toggleOpenedStep,
+      enabled: () => hasKeySteps() && canOpenStep() && !isEmbedded && !isOnClock(),
+    },
     pace: {
       title: 'Switch mode: Main steps or All messages',
       keys: ['b'],

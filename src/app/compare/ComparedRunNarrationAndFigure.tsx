@@ -7,7 +7,7 @@ import type { ComparedRunLetter } from '../../store/compareSide.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { createViewStore, ViewStoreContext } from '../../store/view.ts'
 import { NarrationWithoutAriaLive } from '../../ui/narration/Narration.tsx'
-import { TimelineLaneProviderContext, useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext, useNodeChipStyle } from '../../ui/narration/useNodeChipStyle.ts'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
 import styles from './CompareSide.module.css'
 import { useNodeBoundingBoxes } from './useNodeBoundingBoxes.ts'
@@ -28,7 +28,7 @@ export function ComparedRunNarrationAndFigure({ name, views, opened, waits, mark
   const boxes = useNodeBoundingBoxes(stage, marked)
   return (
     <ViewStoreContext value={view}>
-      <TimelineLaneProviderContext value={views}>
+      <SharedLabViewsContext value={views}>
         <SideNarration name={name} opened={opened} waits={waits} />
         <div className={styles.figure}>
           {/* Disable interaction with the figure. Its actions would change the app's main run, not the compared run that the figure shows. */}
@@ -41,7 +41,7 @@ export function ComparedRunNarrationAndFigure({ name, views, opened, waits, mark
             <span key={node} className={styles.differs} style={place} data-differs={node} aria-hidden="true" />
           ))}
         </div>
-      </TimelineLaneProviderContext>
+      </SharedLabViewsContext>
     </ViewStoreContext>
   )
 }

@@ -13,7 +13,7 @@ import { mainView, setPresenterMode, useView } from '../../store/view.ts'
 import { Button } from '../../ui/controls/Button.tsx'
 import { listenToWindow } from '../../ui/dom/listenToWindow.ts'
 import { StepNarration } from '../../ui/narration/StepNarration.tsx'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { SharedSvgDefs } from '../../ui/stage/SharedSvgDefs.tsx'
 import { type AppCommand, isRunActive } from '../commands/appCommand.ts'
 import { commandsWithShortcuts } from '../commands/keyCommands.ts'
@@ -93,7 +93,7 @@ function EmbedLayout({ title, views, home }: { title: string; views: LabViews; h
   const main = useInertWhileNavigating()
   const length = useSession(({ opened }) => opened?.length)
   return (
-    <TimelineLaneProviderContext value={views}>
+    <SharedLabViewsContext value={views}>
       <MainAtStep ref={main} className={styles.run} data-steps={length}>
         <h1 className="visually-hidden">{title}</h1>
         <SharedSvgDefs />
@@ -107,7 +107,7 @@ function EmbedLayout({ title, views, home }: { title: string; views: LabViews; h
         </div>
         <EmbedFooter home={home} />
       </MainAtStep>
-    </TimelineLaneProviderContext>
+    </SharedLabViewsContext>
   )
 }
 

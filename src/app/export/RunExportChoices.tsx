@@ -4,7 +4,7 @@ import { formatWithSeparators } from '../../engine/text/plural.ts'
 import { createShivizLog, MAX_SHIVIZ_STEPS } from '../../narration/shivizLog.ts'
 import { clamp } from '../../scene/graphics/geometry.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
-import { usePlayer } from '../../store/player/player.ts'
+import { getPositionWithStepClosed } from '../../store/player/openedStep.ts'
 import { testCausesOfMainRun } from '../../store/session/analyzeMainRun.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { handlePasteIntoIntegerField } from '../../ui/controls/pasteHandlers.ts'
@@ -28,11 +28,11 @@ const htmlFormat = (opened: LoadedRun): ExportFormat => ({
   extension: 'html',
   type: 'text/html',
   make: async () => {
-    const { steppingMode } = usePlayer.getState()
+    const { run, mode } = getPositionWithStepClosed(opened)
     await testCausesOfMainRun()
     // The exported run has no speaker view, so it never needs the notes.
     const scenario = withoutNotesInScenario(prepareScenarioForExport(opened))
-    return [createStandaloneHtml(await loadSingleFileHtml(), scenario, opened.cursor, steppingMode)]
+    return [createStandaloneHtml(await loadSingleFileHtml(), scenario, run.cursor, mode)]
   },
 })
 

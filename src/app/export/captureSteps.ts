@@ -4,6 +4,7 @@ import { notationOf } from '../../narration/notationOf.ts'
 import { narrationBeforeFirstStep, narrationForFrame } from '../../scene/caption.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { currentKeyStepHeadline, currentStoryHeadline, keyStepsOfRun } from '../../store/player/keySteps.ts'
+import { closeOpenedStep } from '../../store/player/openedStep.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { currentViewHeadline } from '../../store/player/viewHeadline.ts'
 import { testCausesOfMainRun } from '../../store/session/analyzeMainRun.ts'
@@ -21,11 +22,13 @@ export const MAX_EXPORT_FRAMES = 100
 
 /** Shows each step on the page and yields the run at that step, then returns to the original step. */
 async function* visitSteps(
-  { scenario, cursor }: LoadedRun,
+  { scenario }: LoadedRun,
   steps: readonly number[],
   progress: ProgressReporter,
 ): AsyncGenerator<LoadedRun> {
   const { seek } = usePlayer.getState()
+  closeOpenedStep()
+  const cursor = getRunOfMainSession()?.cursor ?? 0
   await testCausesOfMainRun()
   useImageCaptureStatus.setState({ isCapturing: true })
   try {
@@ -51,6 +54,7 @@ export async function captureKeyStepsForExport(
   opened: LoadedRun,
   progress: ProgressReporter,
 ): Promise<readonly ExportedScreen[]> {
+  closeOpenedStep()
   const shown = getVisibleRun() ?? opened
   const keySteps = keyStepsOfRun(shown)
   const { milestones } = shown.recording

@@ -5,7 +5,7 @@ import { deriveReadOnlyStore } from '../../store/runStore.ts'
 import { mainSession, SessionStoreContext } from '../../store/session/session.ts'
 import { mainView, ViewStoreContext } from '../../store/view.ts'
 import { InvariantsPane } from '../../ui/invariants/InvariantsPane.tsx'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../../ui/narration/useNodeChipStyle.ts'
 
 /**
  * Creates the UI components for showing one layer of a run that combines several systems, such as only its HDFS layer.
@@ -24,7 +24,7 @@ export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: La
     return (
       <SessionStoreContext value={mainSession}>
         <ViewStoreContext value={wholeRunView}>
-          <TimelineLaneProviderContext value={source}>{children}</TimelineLaneProviderContext>
+          <SharedLabViewsContext value={source}>{children}</SharedLabViewsContext>
         </ViewStoreContext>
       </SessionStoreContext>
     )
@@ -32,9 +32,9 @@ export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: La
 
   const views: LabViews = {
     ...layerLabViews,
-    ...(!lens.hasBars && { bars: undefined }),
     QuickSettings: undefined,
     formatViolation: undefined,
+    findLanes: undefined,
     hiddenProperties: () => lens.hidden,
     // A lab's beliefs depend on its own settings, which the recording of a layer does not have.
     beliefs: undefined,
@@ -51,9 +51,9 @@ export function createProtocolLayerViews(lens: StackLayerView, layerLabViews: La
         showsInPresenterMode: true,
         Content: () => (
           <Whole>
-            <TimelineLaneProviderContext value={withInvariantsOfLayer}>
+            <SharedLabViewsContext value={withInvariantsOfLayer}>
               <InvariantsPane />
-            </TimelineLaneProviderContext>
+            </SharedLabViewsContext>
           </Whole>
         ),
       },

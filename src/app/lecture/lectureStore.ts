@@ -3,7 +3,7 @@ import type { LectureDocument, LectureScreen, LectureStop } from '../../engine/l
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
 import { getPageNavigationHandlers } from '../../store/player/pageStepHandlers.ts'
-import { isSteppingByKeySteps, usePlayer } from '../../store/player/player.ts'
+import { usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { builtInScenarioNameOf, type LoadedRun } from '../../store/session/openRun.ts'
@@ -88,8 +88,8 @@ function isRunOfStopOpen(stop: LectureStop & { kind: 'run' }, isStudying: boolea
 }
 
 /** Whether the run is in Key steps mode with the lecture's key steps, and the user has not changed the run. */
-export function isRunFollowingLectureKeySteps(run: LoadedRun): boolean {
-  return isSteppingByKeySteps() && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
+export function isRunFollowingLectureKeySteps(run: LoadedRun, mode = usePlayer.getState().steppingMode): boolean {
+  return mode === 'keySteps' && run.branch === 0 && lectureKeyStepsOf(run) !== undefined
 }
 
 /**

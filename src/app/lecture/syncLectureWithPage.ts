@@ -7,6 +7,7 @@ import {
   runsSameScenarioAsLectureStop,
   setLectureKeySteps,
 } from '../../store/player/lectureKeySteps.ts'
+import { getOpenedStep } from '../../store/player/openedStep.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { getRunOfMainSession, mainSession, type SessionState } from '../../store/session/session.ts'
@@ -153,7 +154,7 @@ function followCursor(): void {
   if (opened === undefined || keySteps === undefined || screen?.stop === undefined) return
   const { targetKeyStep = opened.cursor } = usePlayer.getState()
   // Ignore the steps that an animation passes through before it reaches a key step.
-  if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor) return
+  if (isLoading || opened.branch > 0 || targetKeyStep !== opened.cursor || getOpenedStep()) return
   const { beats } = keySteps.stop
   if (beats[screen.keyStep]?.kind === 'task') return
   const located = keyStepsOfRun(opened)

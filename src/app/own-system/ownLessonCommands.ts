@@ -71,7 +71,10 @@ export async function askForOwnNumbers(name: string, scenario: Scenario): Promis
 /** Runs the next lesson on the system of a finished one. If the system cannot show its point, the dialog says why. */
 export async function continueOnSameSystem(name: string, scenario: Scenario): Promise<void> {
   const lesson = await loadLesson(name)
-  const typed = selectSystemTexts(lesson, readValuesOfRun(lesson, scenario) ?? {})
+  // A field that both lessons have, such as the node that joins, keeps its value too.
+  const typed = filterRecord(readValuesOfRun(lesson, scenario) ?? {}, (field) =>
+    Object.hasOwn(lesson.form.fields, field),
+  )
   if (!runLesson(lesson, typed)) showDialog({ lesson, typed, title: 'The next lesson needs other numbers' })
 }
 

@@ -1,6 +1,5 @@
 // Finds the lesson behind a run. Every run page imports this file, so it loads all further code on demand.
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { findCourseTopic } from '../../labs/topics.ts'
 import { SYSTEM_LESSONS } from '../../problems/systemLessons.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
 import { builtInScenarioNameOf, type RunWithoutCursor } from '../../store/session/openRun.ts'
@@ -13,11 +12,13 @@ export const findSystemLessonOfRun = (opened: RunWithoutCursor): string | undefi
   [opened.scenario.own_lesson?.name, builtInScenarioNameOf(opened)].find(isSystemLesson)
 
 /** After a lesson on the user's system, returns the topic's next lesson that can run on that system. */
-export function findNextSystemLesson({ lab, own_lesson }: Scenario): string | undefined {
+export function findNextSystemLesson({ own_lesson }: Scenario): string | undefined {
   const name = own_lesson?.name
   if (!isSystemLesson(name)) return undefined
-  const lessons = findCourseTopic(lab, name)?.lessons ?? []
-  return lessons.slice(lessons.indexOf(name) + 1).find(isSystemLesson)
+  const lessons = Object.keys(SYSTEM_LESSONS).filter(
+    (other) => SYSTEM_LESSONS[other]?.topic === SYSTEM_LESSONS[name]?.topic,
+  )
+  return lessons[lessons.indexOf(name) + 1]
 }
 
 export function runOwnLessonCommand(

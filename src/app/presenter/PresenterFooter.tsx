@@ -18,6 +18,8 @@ interface PresenterFooterProps extends ComponentProps<'section'> {
   readonly status?: string
   /** The dots of the key steps, or a slider. */
   readonly progress?: ReactNode
+  /** The button that opens a run's step. */
+  readonly stepControl?: ReactNode
   /** Shows only the buttons, beside the topic line, so that a page without key steps keeps its full height. */
   readonly isCompact?: boolean
   readonly canGoBack?: boolean
@@ -29,6 +31,7 @@ export function PresenterFooter({
   question,
   status,
   progress,
+  stepControl,
   isCompact = false,
   canGoBack = true,
   canGoForward = true,
@@ -67,6 +70,7 @@ export function PresenterFooter({
         )}
       </p>
       <div className={styles.progress}>{progress}</div>
+      {presenting && stepControl}
       <button
         type="button"
         className={styles.button}

@@ -1,5 +1,6 @@
 import type { Lab } from '../../labs/lab.ts'
 import { useNotices } from '../../store/notices.ts'
+import { useOpenedStep } from '../../store/player/openedStep.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -57,6 +58,7 @@ export class UrlSync {
       listenToWindow({ popstate: navigated, hashchange: navigated, pagehide: () => writer.flush() }),
       clearNoticesOnNavigation(),
       mainSession.subscribe(({ opened }) => this.#onRunChange(opened)),
+      useOpenedStep.subscribe(() => this.#onViewSettingChange()),
       usePlayer.subscribe(({ steppingMode }, before) => {
         if (steppingMode !== before.steppingMode) this.#onViewSettingChange()
       }),

@@ -1,6 +1,7 @@
 import type { Scenario } from '../../engine/scenario/scenario.ts'
 import { useClock } from '../../store/clock/clockState.ts'
 import { showLoadErrorNotice } from '../../store/notices.ts'
+import { getPositionWithStepClosed } from '../../store/player/openedStep.ts'
 import { usePlayer } from '../../store/player/player.ts'
 import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
@@ -139,7 +140,8 @@ export class UrlWriter {
     }
   }
 
-  #pathOf(opened: LoadedRun): string {
+  #pathOf(current: LoadedRun): string {
+    const opened = getPositionWithStepClosed(current).run
     const path = formatLink(opened, this.layer, steppingModeToWriteInLink(opened), mainView.getState().logicalTime)
     if (path !== undefined) return path
     const { scenario } = opened.tree.branch(opened.branch)

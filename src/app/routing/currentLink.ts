@@ -1,3 +1,4 @@
+import { getPositionWithStepClosed } from '../../store/player/openedStep.ts'
 import { steppingModeToWriteInLink } from '../../store/player/steppingMode.ts'
 import { getRunOfMainSession } from '../../store/session/session.ts'
 import { formatLink } from '../../store/url/link.ts'
@@ -16,7 +17,8 @@ const LECTURE_OF_TAB_PATH = /^\/lecture(?:$|\/[^~])/
  */
 export function getCurrentLink(): string | undefined {
   const { page, lens, logicalTime } = mainView.getState()
-  const opened = getRunOfMainSession()
+  const current = getRunOfMainSession()
+  const opened = current && getPositionWithStepClosed(current).run
   const path =
     page === undefined
       ? opened && formatLink(opened, lens?.id, steppingModeToWriteInLink(opened), logicalTime)

@@ -1,6 +1,6 @@
 import { useMemo } from 'react'
 import { useRunWithoutCursor } from '../../store/session/session.ts'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { RunPageFeaturesContext } from '../../ui/slots.tsx'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { KeyStepTogglesProvider } from '../presenter/KeyStepScope.tsx'
@@ -17,7 +17,7 @@ export function LabRunPage(props: LabRunPageProps) {
   const currentLab = useMemo(() => ({ views }), [views])
   if (run === undefined) return <main className={styles.page} />
   return (
-    <TimelineLaneProviderContext value={views}>
+    <SharedLabViewsContext value={views}>
       <LabContext value={currentLab}>
         <RunPageFeaturesContext value={RUN_PAGE_FEATURES}>
           <KeyStepTogglesProvider>
@@ -25,6 +25,6 @@ export function LabRunPage(props: LabRunPageProps) {
           </KeyStepTogglesProvider>
         </RunPageFeaturesContext>
       </LabContext>
-    </TimelineLaneProviderContext>
+    </SharedLabViewsContext>
   )
 }

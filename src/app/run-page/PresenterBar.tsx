@@ -2,18 +2,20 @@ import { useState } from 'react'
 import type { KeyStepWithStepNumber } from '../../narration/story/keyStepClaims.ts'
 import { keyStepsOfRun } from '../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../store/player/lectureKeySteps.ts'
-import { jumpToStep, usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { useModeOfTimeline, useOpenedStep } from '../../store/player/openedStep.ts'
+import { jumpToStep, usePlayer } from '../../store/player/player.ts'
 import { getNextStepForPlayback } from '../../store/player/stops.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
 import { useIsSummaryOffered } from '../../store/summary.ts'
 import { useMeasuredSize } from '../../ui/hooks/useElementSize.ts'
-import { DEFAULT_TIMELINE_PLOT_SIZE, useStepAxis, useTimelineMarkers } from '../../ui/timeline/axisHooks.ts'
+import { DEFAULT_TIMELINE_WIDTH, useStepAxis, useTimelineMarkers } from '../../ui/timeline/axisHooks.ts'
 import { KeyStepProgressDots } from '../../ui/timeline/scrubber/KeyStepProgressDots.tsx'
 import { TimelineSlider } from '../../ui/timeline/scrubber/TimelineSlider.tsx'
 import type { TimelineSliderSizes } from '../../ui/timeline/scrubber/TimelineSliderTrack.tsx'
 import { useVisibleStepRange } from '../../ui/timeline/useVisibleStepRange.ts'
+import { OpenStepButton } from '../presenter/OpenStepButton.tsx'
 import { PresenterFooter } from '../presenter/PresenterFooter.tsx'
 import styles from './PresenterBar.module.css'
 
@@ -24,11 +26,13 @@ const NONE: readonly never[] = []
 /** The footer of a run in presenter mode: the question to the class, and the progress of the run. */
 export function PresenterBar() {
   const opened = useLoadedRun()
-  const mode = useSteppingMode()
+  const mode = useModeOfTimeline()
+  const openedStep = useOpenedStep()
   const isInLecture = useCurrentLectureStopStore((stop) => stop.topic !== undefined)
   const offersSummary = useIsSummaryOffered()
   if (opened === undefined) return <PresenterFooter />
   const { cursor, length } = opened
+  const shownKeyStep = openedStep?.keyStep ?? cursor
   const player = usePlayer.getState()
   const keySteps = mode === 'keySteps' ? keyStepsOfRun(opened) : NONE
   // A lecture may list its key steps in any order, and several of them may show the same step.
@@ -47,11 +51,12 @@ export function PresenterBar() {
             onSelect={lecture.onSelect}
           />
         ) : keySteps.length > 0 ? (
-          <KeyStepProgressTrack keySteps={keySteps} cursor={cursor} />
+          <KeyStepProgressTrack keySteps={keySteps} cursor={shownKeyStep} />
         ) : (
           <CompactTimelineSlider opened={opened} />
         )
       }
+      stepControl={<OpenStepButton />}
       canGoBack={isInLecture || !player.isAtStart()}
       canGoForward={!isAtEnd || offersSummary}
       data-step={cursor}
@@ -83,12 +88,12 @@ interface CompactTimelineSliderProps {
   look?: TimelineSliderSizes
 }
 
-/** A timeline slider without the diagram and labels. It fills the height of its container. */
+/** A timeline slider without labels. It fills the height of its container. */
 export function CompactTimelineSlider({ opened, look = TRACK_SIZES }: CompactTimelineSliderProps) {
   const [box, size] = useMeasuredSize()
   const [dragging, setDragging] = useState(false)
   const stepRange = useVisibleStepRange(opened, dragging)
-  const axis = useStepAxis(opened, stepRange, size?.width || DEFAULT_TIMELINE_PLOT_SIZE.width)
+  const axis = useStepAxis(opened, stepRange, size?.width || DEFAULT_TIMELINE_WIDTH)
   const milestones = useTimelineMarkers(opened, axis, { labels: false, dotGap: MIN_DOT_GAP, fonts: true })
   const trackY = (size?.height || 96) / 2
   return (
@@ -96,7 +101,7 @@ export function CompactTimelineSlider({ opened, look = TRACK_SIZES }: CompactTim
       <TimelineSlider
         opened={opened}
         axis={axis}
-        rows={{ trackY, dragAreaTop: trackY - 19, lineTop: undefined }}
+        rows={{ trackY, dragAreaTop: trackY - 19 }}
         sizes={look}
         milestones={milestones}
         forks={NONE}

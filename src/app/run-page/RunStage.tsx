@@ -9,6 +9,7 @@ import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { MoreActionsMenu } from '../../ui/menus/MoreActionsMenu.tsx'
 import { RunPageActionsContext } from '../../ui/stage/runPageActions.ts'
 import { FigureZoomContext } from '../../ui/stage/zoom/figureZoom.ts'
+import { FigureWithMessages } from '../messages/FigureWithMessages.tsx'
 import { WhatIfStrip } from '../outcome/WhatIfStrip.tsx'
 import { listTryItActions } from '../try-it/tryItActions.tsx'
 import { LabFigure } from './LabFigure.tsx'
@@ -41,6 +42,7 @@ export function RunStage({ page, layout, topicLine, figure, isFigureAlone, hasSi
   const isPrinting = useMediaQuery('print')
   const [hasPanel, setHasPanel] = useState(hasSidebar)
   if (!isPrinting && hasPanel !== hasSidebar) setHasPanel(hasSidebar)
+  const hasDiagram = page.showsMessages || page.isStepOpen
   const zoom = useFigureTextScale()
   const showsActions = useView(({ toggles }) => layout.offers.actions || toggles.controls === true)
   const [besideSentence, setBesideSentence] = useState<HTMLElement | null>(null)
@@ -74,7 +76,9 @@ export function RunStage({ page, layout, topicLine, figure, isFigureAlone, hasSi
           style={{ '--zoom': zoom } as CSSProperties}
         >
           <FigureZoomContext value={zoom}>
-            <LabFigure views={views} hasPanel={hasPanel} />
+            <FigureWithMessages isShown={hasDiagram} isOnClock={page.clockRules !== undefined}>
+              <LabFigure views={views} hasPanel={hasPanel || hasDiagram} />
+            </FigureWithMessages>
           </FigureZoomContext>
           {children}
         </div>

@@ -33,15 +33,12 @@ const renderPanelToggles = ({ panes, pane, showsMessages, hasOnePanel }: RunPage
   <PanelToggles {...{ panes, showsMessages, hasOnePanel }} open={pane} />
 )
 
-const renderTimeline = (page: RunPage): ReactNode => (
-  <Timeline lab={page.views} hidesDiagram={page.showsLogicalTime} showsMessages={page.showsMessages}>
-    {renderPanelToggles(page)}
-  </Timeline>
-)
+const renderTimeline = (page: RunPage): ReactNode => <Timeline lab={page.views}>{renderPanelToggles(page)}</Timeline>
 
 const LESSON_LAYOUT: RunPageLayout = {
   choosePane: ({ ofUser }) => ofUser,
   summary: 'atEnd',
+  offersMessages: true,
   offers: { actions: true, editor: true, paneHeader: true },
   BelowSentence: (page) => (
     <>
@@ -67,16 +64,13 @@ const BUILDER_LAYOUT: RunPageLayout = {
   ...LESSON_LAYOUT,
   BelowSentence: BuilderNotes,
   Footer: (page) =>
-    page.clockRules && !page.showsMessages ? (
-      <BuildBar rules={page.clockRules}>{renderPanelToggles(page)}</BuildBar>
-    ) : (
-      renderTimeline(page)
-    ),
+    page.clockRules ? <BuildBar rules={page.clockRules}>{renderPanelToggles(page)}</BuildBar> : renderTimeline(page),
 }
 
 const PRESENTER_LAYOUT: RunPageLayout = {
   choosePane: ({ ofScreen }) => (ofScreen?.showsInPresenterMode ? ofScreen : undefined),
   summary: 'onRequest',
+  offersMessages: false,
   offers: { actions: false, editor: false, paneHeader: false },
   BelowSentence: function PresenterNotes(page) {
     const isKeyStepMode = useIsSteppingByKeySteps()
@@ -96,6 +90,7 @@ const PRESENTER_LAYOUT: RunPageLayout = {
 const SELF_STUDY_LAYOUT: RunPageLayout = {
   choosePane: ({ ofScreen }) => (ofScreen?.id === 'Code' ? ofScreen : undefined),
   summary: 'never',
+  offersMessages: false,
   offers: { actions: false, editor: true, paneHeader: true },
   BelowSentence: OutcomeButtonBelowSentence,
 }

@@ -7,6 +7,7 @@ import { attachClock } from '../../store/clock/clock.ts'
 import { useClock } from '../../store/clock/clockState.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { useAtCursor } from '../../store/player/atCursor.ts'
+import { useOpenedStep } from '../../store/player/openedStep.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import type { RunWithoutCursor } from '../../store/session/openRun.ts'
@@ -16,6 +17,7 @@ import { BREAKPOINTS } from '../../ui/breakpoints.ts'
 import { useMediaQuery } from '../../ui/hooks/useMediaQuery.ts'
 import { usePrefersReducedMotion } from '../../ui/hooks/usePrefersReducedMotion.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
+import { useImageCaptureStatus } from '../export/useImageCaptureStatus.ts'
 import { RUN_PAGE_FEATURES } from '../features.ts'
 import { type PaneChoices, usePaneChoices } from '../sidebar/usePaneChoices.ts'
 import { type SummaryPlace, type SummaryTiming, useSummaryPlace } from '../summary/useSummaryPlace.ts'
@@ -24,6 +26,8 @@ import { type SummaryPlace, type SummaryTiming, useSummaryPlace } from '../summa
 export interface SideRules {
   choosePane(choices: PaneChoices): SidebarPane | undefined
   readonly summary: SummaryTiming
+  /** Whether the footer has the Messages button. */
+  readonly offersMessages: boolean
 }
 
 /** The state of the page's frame. It changes when the user acts, and at very few steps. */
@@ -45,9 +49,11 @@ export interface RunPage {
   readonly pane: SidebarPane | undefined
   /** A feature's open panel, such as "Why?". It takes the place of the lab's pane. */
   readonly panel: SidebarPane | undefined
-  /** Whether the page has space for only one of the side panel and the Messages drawer. */
+  /** Whether the page has space for only one of the side panel and Messages. */
   readonly hasOnePanel: boolean
+  /** Whether the sequence diagram of the whole run is beside the figure. */
   readonly showsMessages: boolean
+  readonly isStepOpen: boolean
   readonly summary: SummaryPlace | undefined
   /** Whether the summary has the notice about a failure, which would shrink the last headline of a lesson. */
   readonly isNoticeInSummary: boolean
@@ -66,14 +72,22 @@ export function useRunPage(given: Pick<RunPage, 'views' | 'run' | 'isLayer'>, ru
   const showsLogicalTime = useLogicalTimeSettings() !== undefined
   const choices = usePaneChoices(views, run.scenario)
   const panel = useCurrentPanel(({ id }) => RUN_PAGE_FEATURES.find((feature) => id && feature.panel?.id === id)?.panel)
+  const isStepOpen = useOpenedStep() !== undefined
   // The user's panes would reveal the answer to a Predict question.
   const pane =
-    panel || hasActivity ? undefined : rules.choosePane(revealsFuture ? choices : { ...choices, ofUser: undefined })
+    panel || hasActivity || isStepOpen
+      ? undefined
+      : rules.choosePane(revealsFuture ? choices : { ...choices, ofUser: undefined })
   const isAtIntro = useAtCursor((opened) => opened.cursor === 0 && views.intro?.isFor(opened) === true) === true
-  const hasOnePanel = useMediaQuery(`${BREAKPOINTS.phone} and ${BREAKPOINTS['not-short']}`)
+  const hasOnePanel = useMediaQuery(`${BREAKPOINTS.phone}, ${BREAKPOINTS.short}`)
   const hasSidebar = (panel ?? pane) !== undefined
-  const wantsMessages = usePreferences(({ showsMessages }) => showsMessages)
-  const place = useSummaryPlace(views, isLayer || isOwnSystem || hasActivity ? 'never' : rules.summary, hasSidebar)
+  const isExporting = useImageCaptureStatus(({ isCapturing }) => isCapturing)
+  const hasSpaceForMessages =
+    rules.offersMessages && revealsFuture && !((hasOnePanel && hasSidebar) || hasActivity || isExporting)
+  const wantsMessages = usePreferences(({ showsMessages }) => showsMessages) && hasSpaceForMessages && !isStepOpen
+  const hasSummary = !(isLayer || isOwnSystem || hasActivity || isStepOpen)
+  const timing = wantsMessages && !hasSidebar ? 'onRequest' : rules.summary
+  const place = useSummaryPlace(views, hasSummary ? timing : 'never', hasSidebar)
   const isNarrow = useMediaQuery(BREAKPOINTS.narrow)
   const hasSpace = place !== undefined && rules.summary === 'atEnd' && !hasSidebar && !(isNarrow && place === 'sidebar')
   return {
@@ -87,7 +101,8 @@ export function useRunPage(given: Pick<RunPage, 'views' | 'run' | 'isLayer'>, ru
     pane,
     panel,
     hasOnePanel,
-    showsMessages: wantsMessages && !(hasOnePanel && (hasSidebar || !revealsFuture)),
+    showsMessages: wantsMessages && (hasSidebar || (place !== 'sidebar' && place !== 'overFigure')),
+    isStepOpen,
     summary: panel && typeof place === 'string' ? undefined : place,
     isNoticeInSummary: hasSpace && isLessonRun(run),
   }

@@ -3,8 +3,10 @@ import { memo } from 'react'
 import { findById } from '../../engine/text/collections.ts'
 import { useIsInPredictMode } from '../../features/predict/quizControls.ts'
 import { closePanel } from '../../store/panel.ts'
+import { closeOpenedStep } from '../../store/player/openedStep.ts'
 import { usePreferences } from '../../store/preferences.ts'
 import { chooseSidePane, type SidePanelToggle, toggleOfPane } from '../../store/sidebar.ts'
+import { closeSummary } from '../../store/summary.ts'
 import { useIsNodeSelected } from '../../store/view.ts'
 import type { SidebarPane } from '../../ui/panes/sidebarPane.ts'
 import { useViolationCount } from './invariantReports.tsx'
@@ -21,11 +23,11 @@ interface Props {
   readonly panes: readonly SidebarPane[]
   readonly open: SidebarPane | undefined
   readonly showsMessages: boolean
-  /** Whether the page has space for only one of the side panel and the drawer. */
+  /** Whether the page has space for only one of the side panel and Messages. */
   readonly hasOnePanel: boolean
 }
 
-/** The buttons that open and close the side panel and the Messages drawer. */
+/** The buttons that open and close the panels. */
 export const PanelToggles = memo(function PanelToggles({ panes, open, showsMessages, hasOnePanel }: Props) {
   // The panes would reveal the answer to a Predict question.
   const isPredicting = useIsInPredictMode()
@@ -38,6 +40,8 @@ export const PanelToggles = memo(function PanelToggles({ panes, open, showsMessa
         if (id !== 'Messages' && pane === undefined) return null
         const isOpen = pane ? open !== undefined && toggleOfPane(open.id) === id : showsMessages
         const toggle = () => {
+          closeOpenedStep()
+          if (pane === undefined) closeSummary()
           if (pane === undefined || hasOnePanel) usePreferences.setState({ showsMessages: !pane && !isOpen })
           if (pane === undefined && (!hasOnePanel || isOpen)) return
           closePanel()
@@ -48,7 +52,7 @@ export const PanelToggles = memo(function PanelToggles({ panes, open, showsMessa
             key={id}
             type="button"
             aria-pressed={isOpen}
-            disabled={isPredicting && (pane !== undefined || hasOnePanel)}
+            disabled={isPredicting}
             onClick={toggle}
             data-toggle={id}
           >

@@ -5,7 +5,7 @@ import type { Microseconds } from './time.ts'
 import type { NodeStatus, UserOperation } from './world.ts'
 
 /** The kind of event that a step executes. `lost` is the arrival of a message that cannot be delivered. */
-export type StepKind =
+type StepKind =
   'message' | 'lost' | 'timer' | 'command' | Exclude<KernelInstruction<never>['do'], 'command' | 'fire' | 'steady'>
 
 /** The reason why a message is not delivered. */

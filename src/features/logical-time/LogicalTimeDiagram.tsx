@@ -10,7 +10,6 @@ import { findCausalPath } from '../../engine/logical-time/happensBefore.ts'
 import { truncateTextToWidth } from '../../scene/graphics/fitText.ts'
 import { formatNodeName } from '../../scene/nodeName.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { DiagramMessageArrow } from '../../ui/timeline/diagram/SpaceTimeDiagram.tsx'
 import { CausalPastAndFutureShading } from './CausalPastAndFutureShading.tsx'
 import { DraggableCutLine } from './DraggableCutLine.tsx'
 import { computeCutPositionsOnLanes, layOutLogicalMessageArrow, layOutLogicalTimeDiagram } from './diagramLayout.ts'
@@ -113,14 +112,19 @@ export function LogicalTimeDiagram(props: EventDiagramProps) {
           )}
           {history.messages.map((message) => {
             const { record, send, receive = send, isLost } = message
+            const { line, head } = layOutLogicalMessageArrow(layout, message)
             return (
               isNearView(placeOf(send).x, placeOf(receive).x) && (
-                <g key={record.id} className={styles.arrow} data-crossing={crossingOf(message)}>
-                  <DiagramMessageArrow
-                    message={{ id: record.id, lost: isLost, ...layOutLogicalMessageArrow(layout, message) }}
-                    tense={receive.step <= cursor ? 'past' : 'future'}
-                    highlighted={false}
-                  />
+                <g
+                  key={record.id}
+                  className={styles.arrow}
+                  data-crossing={crossingOf(message)}
+                  data-message={record.id}
+                  data-tense={receive.step <= cursor ? 'past' : 'future'}
+                  data-lost={isLost || undefined}
+                >
+                  <path className={styles.arrowLine} d={line} />
+                  <path className={styles.arrowEnd} d={head} />
                 </g>
               )
             )

@@ -7,8 +7,8 @@ import {
 } from '../../engine/logical-time/eventHistory.ts'
 import { maxOverItems } from '../../engine/text/collections.ts'
 import { clamp, type Point, pointBeforeEndOfLine } from '../../scene/graphics/geometry.ts'
-import { type MessageArrowPaths, messageArrowPaths } from '../../scene/timeline/spaceTimeLayout.ts'
 import type { ElementSize } from '../../ui/hooks/useElementSize.ts'
+import { type MessageArrowPaths, messageArrowPaths } from './messageArrowPaths.ts'
 import type { TimestampKind } from './settings.ts'
 
 export const EVENT_DOT_RADIUS = 13

@@ -1,10 +1,10 @@
 import { use, useEffect, useState } from 'react'
-import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
+import type { SharedLabViews } from '../../scene/sharedLabViews.ts'
 import { getVisibleRun } from '../../store/activeLayer.ts'
 import { useCurrentPanel } from '../../store/panel.ts'
 import { mainSession, useLoadedRun, useSession } from '../../store/session/session.ts'
 import { mainView } from '../../store/view.ts'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
 import type { PredictionQuizView } from './PredictionQuizView.tsx'
 import type { LabQuizQuestionLoader, QuizQuestionGenerator } from './question.ts'
@@ -23,7 +23,7 @@ function PredictOverlay(props: FeaturePropsBySlotName['PageOverlay']) {
  * retry.
  */
 function LazyPredictView(props: FeaturePropsBySlotName['PageOverlay']) {
-  const loadQuestions = (use(TimelineLaneProviderContext) as (TimelineLaneProvider & LabQuizQuestionLoader) | undefined)
+  const loadQuestions = (use(SharedLabViewsContext) as (SharedLabViews & LabQuizQuestionLoader) | undefined)
     ?.loadQuestions
   const opened = useLoadedRun()
   const isCovered = useCurrentPanel(({ id }) => id !== undefined)

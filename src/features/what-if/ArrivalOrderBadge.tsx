@@ -2,7 +2,7 @@ import type { Point } from '../../scene/graphics/geometry.ts'
 import styles from './ArrivalOrderBadge.module.css'
 
 /** The radius in figure units. */
-export const ARRIVAL_BADGE_RADIUS = 11
+const ARRIVAL_BADGE_RADIUS = 11
 
 /** An SVG badge that shows a message's position in the previewed delivery order. */
 export function ArrivalOrderBadge({ x, y, number }: Point & { number: number }) {

@@ -5,7 +5,7 @@ import { type LoadedRun, scenarioOfCurrentBranch } from '../../store/session/ope
 import { mainSession, useLoadedRun } from '../../store/session/session.ts'
 import { useIsPresenting, useView } from '../../store/view.ts'
 import { useFocusPanelUntilClosed } from '../../ui/hooks/useFocusPanelUntilClosed.ts'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../../ui/narration/useNodeChipStyle.ts'
 import { PanelCloseButton } from '../PanelCloseButton.tsx'
 import { defineBranchWithDeliveryOrder } from './deliveryOrderBranch.ts'
 import type { DeliveryOrderOutcome } from './deliveryOrders.ts'
@@ -29,7 +29,7 @@ function WhatIfContent({ opened }: { opened: LoadedRun }) {
   const scenario = scenarioOfCurrentBranch(opened)
   const simulation = useWhatIfSimulation(scenario, cursor)
   const { reordering, results, state } = simulation
-  const lab = use(TimelineLaneProviderContext)
+  const lab = use(SharedLabViewsContext)
   const outcomes = useMemo(
     () =>
       groupDeliveryOrdersByOutcome(

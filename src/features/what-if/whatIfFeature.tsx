@@ -5,7 +5,6 @@ import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
 import type { FeaturePropsBySlotName, RunPageFeature } from '../../ui/slots.tsx'
 import type { TryItActionOrUnavailableReason, TryItTabInputs } from '../../ui/tryIt.ts'
 import { ArrivalOrderBadge } from './ArrivalOrderBadge.tsx'
-import { DeliveryOrderPreviewOverlay } from './DeliveryOrderPreviewOverlay.tsx'
 import { isWhatIfAvailable, openWhatIfPanel, usePreviewedDeliveryOrder } from './whatIfStore.ts'
 
 const WhatIfPanel = createOnDemandPanel(
@@ -25,7 +24,6 @@ export const whatIfFeature: RunPageFeature = {
       plan: planDeliveryOrders,
     },
   ],
-  TimelineOverlay: DeliveryOrderPreviewOverlay,
   MessageBadge: PreviewedPositionBadge,
   InFlightAction: ({ opened, className }) =>
     isWhatIfAvailable(opened) && (

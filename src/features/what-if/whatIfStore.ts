@@ -5,7 +5,7 @@ import type { LoadedRun } from '../../store/session/openRun.ts'
 import type { FeatureCommand } from '../featureCommand.ts'
 
 /**
- * The delivery order that the user is previewing. The figure and the timeline label each message with its position in
+ * The delivery order that the user is previewing. The figure labels each message with its position in
  * this order.
  */
 export const usePreviewedDeliveryOrder = create<{ readonly order: readonly MessageId[] }>()(() => ({ order: [] }))

@@ -1,7 +1,7 @@
 import { use } from 'react'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
-import { TimelineLaneProviderContext } from '../../ui/narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../../ui/narration/useNodeChipStyle.ts'
 import type { CausalChainEntry } from './causalChain.ts'
 
 /** The lab-specific content of the "Why?" panel. */
@@ -18,5 +18,5 @@ export interface LabContentForWhyPanel<State = unknown, Config = unknown> {
 }
 
 export function useLabContentForWhyPanel(): LabContentForWhyPanel {
-  return { glossary: {}, ...use(TimelineLaneProviderContext) }
+  return { glossary: {}, ...use(SharedLabViewsContext) }
 }

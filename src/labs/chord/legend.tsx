@@ -20,6 +20,22 @@ export const chordLegend: readonly LegendEntry[] = [
       'Thin lines are the fingers of the node whose finger table is shown. Bold blue lines are the hops of a lookup.',
   },
   {
+    drawing: <path d="M4 20Q30 6 56 20M56 12v16" fill="none" stroke="var(--msg)" strokeWidth="3" />,
+    name: 'Arc with a tick',
+    meaning:
+      'Half the distance to the key’s predecessor. A hop with correct fingers covers it. The arc is dashed if the hop does not.',
+  },
+  {
+    drawing: (
+      <>
+        <path d="M4 16h52" stroke="var(--chg-line)" strokeWidth="10" opacity="0.6" />
+        <path d="M30 5v22" stroke="var(--ink)" strokeWidth="2.5" />
+      </>
+    ),
+    name: 'Amber band',
+    meaning: 'A range that has a new owner. A tick marks the start of a changed finger.',
+  },
+  {
     drawing: <path d="M6 28L44 2A46 46 0 0 1 52 28z" fill="var(--msg-tint)" stroke="var(--msg)" />,
     name: 'Shaded sector',
     meaning: 'The interval that a node tests in this step. A dashed edge is not part of the interval.',
@@ -48,5 +64,16 @@ export const chordLegend: readonly LegendEntry[] = [
     name: 'Diamonds',
     meaning:
       'Keys. A filled diamond is a key on its owner, and a hollow diamond is a replica or a key in flight. A red key is stored only on crashed nodes.',
+  },
+  {
+    drawing: (
+      <g fill="var(--paper)" stroke="var(--ink-3)" strokeWidth="1.5">
+        <path d="M12 16H40" strokeWidth="1" strokeDasharray="1 3" />
+        <path d="M12 6V26" />
+        <circle cx="46" cy="16" r="10" />
+      </g>
+    ),
+    name: 'Tick with a dotted line',
+    meaning: 'The true position of a node that is drawn farther from a close neighbor.',
   },
 ]

@@ -19,6 +19,7 @@ export const chordLessons: LabLessons = {
     ),
     'chord-lookup-37': play({ do: 'lookup', from: 4, key: 37, routing: 'finger' }),
     'chord-fingers-80': play({ do: 'lookup', from: 80, key: 42 }),
+    'chord-join-50-fingers': play({ do: 'join', node: 27, via: 15, stabilize: true }),
     'chord-lookup-54': play({ do: 'lookup', from: 8, key: 54, routing: 'successor' }),
     'chord-lookup-42': play({ do: 'lookup', from: 96, key: 60, routing: 'finger' }),
     'chord-64-nodes': play({ do: 'lookup', from: 15, key: 600, routing: 'finger' }),

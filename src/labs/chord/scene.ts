@@ -26,7 +26,7 @@ import { assignNodeCardSlots } from './model/cardSlots.ts'
 import type { FingerIndexRange } from './model/fingerRows.ts'
 import { buildFingerTableModel, buildFingerTableOfSettledRing } from './model/fingerTable.ts'
 import { chooseNodeWhoseFingersToShow } from './model/fingerTableOwner.ts'
-import { getStepDetailsWithHeadline, listHeadlineNodes } from './model/headlineNodes.ts'
+import { addStartOfHandover, getStepDetailsWithHeadline, listHeadlineNodes } from './model/headlineNodes.ts'
 import type { VisibleLookupPaths } from './model/lookupComparison.ts'
 import { findVisibleSameKeyLookupPair } from './model/lookupComparison.ts'
 import { findRecentPointerChanges } from './model/pointerChanges.ts'
@@ -37,10 +37,10 @@ import type { ChordStageToggleValues } from './model/ringToggles.ts'
 import { describeSelectionOnSettledRing, describeSettledRing, type SettledRing } from './model/settledRing.ts'
 import { chooseNodeWhoseSuccessorsToShow } from './model/successorLists.ts'
 
-type ChordSceneInput = SceneInput<ChordState, ChordConfig, keyof ChordStageToggleValues>
+export type ChordSceneInput = SceneInput<ChordState, ChordConfig, keyof ChordStageToggleValues>
 
 /** The user's own state of the view. */
-interface ChordViewState {
+export interface ChordViewState {
   /** In screen pixels. */
   readonly camera?: Camera
   readonly hovered?: DhtId | undefined
@@ -72,7 +72,8 @@ function choosePanel(
   settled: SettledRing | undefined,
   isRepairing: boolean,
 ) {
-  const pair = toggles.comparison && !isRepairing ? findVisibleSameKeyLookupPair(frame, config) : undefined
+  const pair =
+    toggles.comparison && !isRepairing && !toggles.allFingers ? findVisibleSameKeyLookupPair(frame, config) : undefined
   // A user who drags a key back to an earlier position has not asked for a comparison.
   const comparison = canBuild && pair?.lookups[1]?.repeatNote ? undefined : pair
   const focus = settled?.focus ?? getDisplayedStepDetails(frame)
@@ -89,6 +90,7 @@ function choosePanel(
 
   function chooseKind() {
     if (toggles.table) return undefined
+    if (toggles.allFingers) return 'allFingers'
     if (toggles.lists) return 'lists'
     if (toggles.hopCounts) return 'hopCounts'
     // The State pane has the same chart.
@@ -138,7 +140,7 @@ function chooseFocus(
   // A guided screen chooses its marks with toggles, because further arrows could answer its questions.
   const written = keySteps.filter(({ isDerived }) => !isDerived && input.canExplore)
   const headlines = new Map(written.map((keyStep) => [keyStep.step, keyStep]))
-  const stepFocus = getStepDetailsWithHeadline(frame, headlines)
+  const stepFocus = addStartOfHandover(getStepDetailsWithHeadline(frame, headlines), input)
   const named = listHeadlineNodes(frame, headlines)
   const liveNamed = named.filter((id) => isNodeUp(frame, id))
   // The panel explains how the node of this step has rebuilt its list, so that node goes first.
@@ -176,7 +178,7 @@ function describeStep(
   const panel = choosePanel(input, isAtEnd, isStatePaneOpen, candidate, isRepairing)
   const isReplacedByCard = nodeOfCard !== undefined && PANELS_OF_NODES.includes(panel.kind)
   // The cards and the other panels have their own marks on the ring.
-  const settled = panel.kind === 'fingers' ? candidate : undefined
+  const settled = panel.kind === 'fingers' || panel.kind === 'allFingers' ? candidate : undefined
   // In a narrow box, an outcome's sentence is long, and cards would leave the ring too small to show its cause.
   const hasCards = toggles.cards && !(isAboutOutcome && isNarrowBox(box))
   const awaitsTable = config.routing === 'finger' && input.togglesAroundQuestion?.some(({ fingers = true }) => fingers)
@@ -184,7 +186,7 @@ function describeStep(
   const content = isReplacedByCard ? (panel.kind ? 'beliefs' : 'none') : ownContent
   const hasDots = areRingNodesDrawnAsDots(frame.addresses.length)
   const hasLists = panel.kind === 'lists'
-  const layout = cache.layOut(box, textScale, config, recording.length, hasDots, content, hasLists, isAtEnd)
+  const layout = cache.layOut(box, textScale, config, recording.length, hasDots, content, panel.kind, isAtEnd)
   const showsEnd = isAtEnd && !isMomentShown && !panel.kind
   const { subject, ...highlights } = chooseFocus(input, layout.aside, !panel.kind, showsEnd)
   const listOwner = hasLists ? chooseNodeWhoseSuccessorsToShow(frame, clicked ?? subject) : undefined
@@ -246,11 +248,11 @@ function createRunCache(recording: ChordSceneInput['recording']) {
         length: number,
         hasDots: boolean,
         aside: ChordStageContent['aside'],
-        hasLists: boolean,
+        panel: ChordStageContent['panel'],
         isAtEnd: boolean,
       ) => {
         const nodes = recording.addressesAt(length) as readonly DhtId[]
-        return layOutChordStage(box, textScale, { config, nodes, hasDots, aside, hasLists, isAtEnd })
+        return layOutChordStage(box, textScale, { config, nodes, hasDots, aside, panel, isAtEnd })
       },
     ),
     keepIfSame(snapshot: RingSnapshot) {

@@ -7,7 +7,6 @@ import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { dhtGlossaryTerms } from '../../scene/glossary/dht.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
 import { createDhtPaletteCommands } from '../dht/commands.ts'
-import { listDhtNodesForTimeline } from '../dht/lanes.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { chordBeliefs } from './beliefs/nodeBeliefs.ts'
@@ -41,9 +40,8 @@ export const chordViews = defineLabViews<ChordState, ChordConfig, ChordAction>({
   tryIt: { examples: { disable: 'chord-join-50' } },
   legend: chordLegend,
   commands: createDhtPaletteCommands('chord', 'Run stabilization on all nodes'),
-  lanes: listDhtNodesForTimeline,
   hiddenProperties: inapplicableChordInvariantNames,
-  laneState(frame: ChordFrame, address: Address) {
+  nodeStatusOf(frame: ChordFrame, address: Address) {
     if (frame.status(address) === undefined) return 'absent'
     const status = getRingNodeStatus(frame, address as DhtId)
     return status === 'left' ? 'absent' : status

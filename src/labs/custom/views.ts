@@ -1,7 +1,6 @@
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { exampleProtocolGlossaryTerms } from '../../scene/glossary/exampleProtocols.ts'
 import { logicalClockGlossaryTerms } from '../../scene/glossary/logicalClocks.ts'
-import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import type { LabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { CustomProtocolNetworkFields } from './components/CustomProtocolNetworkFields.tsx'
@@ -38,7 +37,4 @@ export const customProtocolViews: LabViews = {
   useHidesVerdicts: useEditorShowsCodeNotYetRun,
   glossary: { ...commonGlossaryTerms, ...exampleProtocolGlossaryTerms, ...logicalClockGlossaryTerms },
   legend: customProtocolLegend,
-  ...defaultTimelineLaneProvider,
-  // A node that takes no part in the run keeps its lane, so that the lanes match the cards.
-  lanes: (recording) => recording.addressesAt(0),
 }

@@ -172,10 +172,20 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
   const mapPhase = keyStep?.isDerived && model.reduces.length > 0 ? phaseOfMapStep(last) : undefined
   // The destination's view model has no texts, which the focus needs to find the split boundaries.
   const jobFocus = currentJobFocus({ ...shown, splits: model.splits })
-  // In a narrow box, only the shuffle's columns include the reducers and their barrier.
+  const phase = mapPhase ?? currentJobPhase(shown, last)
+  const layOutWithFocus = (open: JobFocus) =>
+    layOutDisplayedJob(input, model, open, {
+      hasMapOutput: shown.maps.some(({ status }) => status === 'done'),
+      isAboutOutput: keyStep !== undefined && phase === 'combine',
+    })
+  // In a small box, only the shuffle's columns include the reducers and their barrier.
   const isAboutReducers = isAboutBarrier || (!mapPhase && shown.reduces.some(({ worker }) => worker !== undefined))
   const needsShuffle =
-    toggles.shuffle || (isAboutReducers && toggles.reducers && jobFocus === 'map' && isNarrowBox(box))
+    toggles.shuffle ||
+    (isAboutReducers &&
+      toggles.reducers &&
+      jobFocus === 'map' &&
+      (isNarrowBox(box) || layOutWithFocus('map').columns.reduce.width === 0))
   const focus = extras.chosenFocus ?? (needsShuffle ? 'shuffle' : mapPhase && jobFocus !== 'input' ? 'map' : jobFocus)
   const schedule = buildSchedule(input, marked, extras)
   // In a narrow box, the overview's text would be too small to read.
@@ -186,28 +196,18 @@ export function buildJobScene(input: JobSceneInput, extras: JobSceneExtras = {})
   const rows =
     showsMachines && (input.canBuild || extras.hasBeliefCard) ? buildWorkerRowsScene(input, model, gestures) : undefined
   const machines = showsMachines && !rows ? buildMachinesScene(input, model, gestures) : undefined
-  const phase = mapPhase ?? currentJobPhase(shown, last)
   const columns =
     schedule || hasOverview || showsMachines
       ? undefined
-      : layOutJobFigureAtStep(
-          frame,
-          hideUnexplainedCuts(input, model),
-          layOutDisplayedJob(input, model, focus, {
-            hasMapOutput: shown.maps.some(({ status }) => status === 'done'),
-            isAboutOutput: keyStep !== undefined && phase === 'combine',
-          }),
-          input.chosen,
-          {
-            marked,
-            phase,
-            // The sentence about a followed word replaces the key step's sentence.
-            subjects: marked?.isNarrated ? undefined : subjects,
-            hidesBarrier: !toggles.progress,
-            hasReasons: !extras.isPlacedByOthers,
-            ...gestures,
-          },
-        )
+      : layOutJobFigureAtStep(frame, hideUnexplainedCuts(input, model), layOutWithFocus(focus), input.chosen, {
+          marked,
+          phase,
+          // The sentence about a followed word replaces the key step's sentence.
+          subjects: marked?.isNarrated ? undefined : subjects,
+          hidesBarrier: !toggles.progress,
+          hasReasons: !extras.isPlacedByOthers,
+          ...gestures,
+        })
   return {
     space: columns?.layout.space ?? (rows ?? machines)?.space ?? createChartSpace(input),
     model,

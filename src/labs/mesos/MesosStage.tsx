@@ -23,6 +23,7 @@ import { MesosAddButtons } from './components/MesosAddButtons.tsx'
 import { MesosFigure } from './components/MesosFigure.tsx'
 import { OpenSizePopupContext, type ResizeTarget } from './components/MesosHandles.tsx'
 import { MesosTableView } from './components/MesosTableView.tsx'
+import { OfferCards } from './components/OfferCards.tsx'
 import { SizePopup } from './components/SizePopup.tsx'
 import { MesosActionBar } from './MesosActionBar.tsx'
 import { selectMovesOfCluster, selectMovesOfShareDiagram } from './model/mainMoves.ts'
@@ -79,6 +80,7 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
       setResized({ node, box: { ...card, height: TITLE_HEIGHT }, ...(tasks && { tasks }) })
     return getMesosNodeMenuItems(node, frame, { canBuild, canPlaceTasks, onResize: canAdd ? onResize : undefined })
   }
+  const openMessage = (message: MessageId, at: Point) => setMenu({ message, at })
   const closeSizePopup = () => {
     setResized(undefined)
     stage.box.current?.focus({ preventScroll: true })
@@ -104,10 +106,11 @@ function ClusterStage({ opened }: { opened: MesosRun }) {
           <TimeChart size={space} {...chart} />
         ) : (
           <OpenSizePopupContext value={canAdd ? setResized : undefined}>
-            <MesosFigure scene={scene} onOpenMessage={(message, at) => setMenu({ message, at })} />
+            <MesosFigure scene={scene} onOpenMessage={openMessage} />
           </OpenSizePopupContext>
         )
       }
+      movingShapes={<OfferCards scene={scene} onOpenMessage={openMessage} />}
       messages={scene.messages}
       tableView={<MesosTableView world={frame} />}
       emptyText={agentNames.length === 0 ? 'The cluster has no agents. Add an agent to begin.' : undefined}

@@ -3,6 +3,7 @@ import { createStillSceneInput } from '../../scene/sceneInput.ts'
 import { SceneThumbnail } from '../../ui/stage/ThumbnailParts.tsx'
 import type { LabThumbnail } from '../lab.ts'
 import { MesosFigure } from './components/MesosFigure.tsx'
+import { OfferCards } from './components/OfferCards.tsx'
 import { getMesosTogglesOfWorld } from './model/participants.ts'
 import { buildMesosScene } from './scene.ts'
 import type { MesosToggles } from './toggles.ts'
@@ -19,6 +20,7 @@ export default {
     return (
       <SceneThumbnail {...{ width, box }} scene={{ space: scene.space }}>
         <MesosFigure scene={scene} />
+        <OfferCards scene={scene} />
       </SceneThumbnail>
     )
   },

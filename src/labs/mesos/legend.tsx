@@ -35,7 +35,7 @@ export const mesosLegend: readonly LegendEntry[] = [
       />
     ),
     name: 'Ticket',
-    meaning: 'A resource offer from the master to a framework',
+    meaning: 'A resource offer. It travels to a framework, which marks its choice on it, and returns to the master.',
   },
   {
     drawing: (

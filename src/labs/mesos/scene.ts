@@ -2,13 +2,14 @@ import { group } from 'd3-array'
 import type { Address } from '../../engine/kernel/role.ts'
 import { isNodeUp } from '../../engine/kernel/world.ts'
 import type { Recording } from '../../engine/record/recording.ts'
-import { distinctItems, namesOfItems } from '../../engine/text/collections.ts'
+import { distinctItems, findByName, namesOfItems } from '../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../engine/text/plural.ts'
 import type { FinishedMesosRun } from '../../narration/mesos/story/tasks.ts'
 import { ALLOCATION_MODULES } from '../../protocols/mesos/allocator/modules.ts'
 import { leadingMasterState, mesosLeaderOf } from '../../protocols/mesos/leader.ts'
 import { NO_RESOURCES, subtractResources, sumResources } from '../../protocols/mesos/resources.ts'
 import type { AgentState, MesosMasterState, MesosNodeState } from '../../protocols/mesos/state.ts'
+import { frameworkStateOf } from '../../protocols/mesos/world.ts'
 import { createChartSpace, isNarrowBox } from '../../scene/graphics/figureSpace.ts'
 import { type Point, rectContains } from '../../scene/graphics/geometry.ts'
 import { memoizeLast } from '../../scene/memoizeLast.ts'
@@ -16,10 +17,11 @@ import type { SceneInput } from '../../scene/sceneInput.ts'
 import { getDraftPlacements, getWaitingTask, type UnsentOfferAnswer } from './answer/draft.ts'
 import { layOutMesosAddButtons } from './layout/addButtons.ts'
 import { findAgentCellAt } from './layout/agentGrid.ts'
-import { countHiddenAgentMessages, layOutMesosMessages, layOutOfferArrows } from './layout/capsules.ts'
+import { countHiddenAgentMessages, layOutMesosMessages } from './layout/capsules.ts'
 import { layOutDominantShareDiagram } from './layout/dominantShareDiagram.ts'
 import { layOutFrameworkTasks } from './layout/frameworkCards.ts'
 import { layOutAgentHeartbeats } from './layout/heartbeatRoutes.ts'
+import { buildMasterRows } from './layout/masterRows.ts'
 import {
   type AgentShape,
   buildAgentContents,
@@ -29,19 +31,20 @@ import {
   getAgentInputFiles,
   type MesosNodeAppearance,
 } from './layout/nodeShapes.ts'
+import { layOutOfferCards } from './layout/offerCards.ts'
 import { buildOfferTimeChart } from './layout/offerTimeChart.ts'
 import { buildMesosRunSchedule } from './layout/runSchedule.ts'
 import { layOutMesosStage } from './layout/stageLayout.ts'
 import { layOutTaskCards } from './layout/taskCards.ts'
-import { buildOfferTicketRows } from './layout/ticketRows.ts'
 import { buildAgentMapCells, summarizeAgentUsage } from './model/agentUsage.ts'
 import { type FrameworkStyle, getAllFrameworkStyles } from './model/frameworkStyle.ts'
 import { getOfferedPartsByAgent, listLaunchesInFlight } from './model/offersAndLaunches.ts'
-import { findOffersAwaitingUser, findOffersOpenToUser, getUnansweredOffers } from './model/openOffers.ts'
-import { getMesosAgentsAndFrameworks } from './model/participants.ts'
+import { findOffersAwaitingUser, findOffersOpenToUser } from './model/openOffers.ts'
+import { getMesosAgentsAndFrameworks, getMesosTogglesOfWorld } from './model/participants.ts'
 import { getSharesBeforeAndAfterStep } from './model/sharesAroundStep.ts'
 import { getMesosStepFocus } from './model/stepFocus.ts'
 import { listFrameworkTaskLines, summarizeWaitingTasks } from './model/taskLines.ts'
+import { listVisibleOffers } from './model/visibleOffers.ts'
 import { SCHEDULER_RUN_LABELS } from './pages/schedulers/labels.ts'
 import type { MesosToggles } from './toggles.ts'
 
@@ -123,12 +126,6 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
   const shares = getSharesBeforeAndAfterStep(master, focus)
   const module = ALLOCATION_MODULES[master.allocator]
 
-  const rows = buildOfferTicketRows(frame, agentNames, offered, identities, layout, {
-    highlightedAmounts: focus.amounts ?? [],
-    showsVerdicts: toggles.tasks && !input.keyStep?.isQuestion,
-    showsUsage: !hasLeaderCard,
-  })
-
   const answers = canPlaceTasks ? findOffersOpenToUser(frame) : []
   const drafted = answers.flatMap((answer) =>
     Object.entries(getDraftPlacements(draft, answer)).map(([task, agent]) => ({
@@ -138,6 +135,21 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
       agent,
     })),
   )
+
+  const highlightedAmounts = focus.amounts ?? []
+  const offers = toggles.offers ? listVisibleOffers(frame, nodes.frameworks) : []
+  const offerCards = layOutOfferCards(offers, layout, capacities, ({ framework }) => ({
+    framework: frameworkStateOf(frame, framework),
+    identity: identities.get(framework) as FrameworkStyle,
+    drafted: drafted.filter((task) => task.framework === framework),
+    highlightedAmounts,
+    showsReasons: toggles.tasks && !input.keyStep?.isQuestion,
+  }))
+  const offerRows = offerCards.flatMap((card) => card.rows)
+  const rows = buildMasterRows(frame, agentNames, offered, offerCards, layout, {
+    highlightedAmounts,
+    showsUsage: !hasLeaderCard,
+  })
 
   const isAboutAgents = layout.agents.some(({ name }) => focus.subjects?.includes(name))
   const agents = layout.agents.map((place): AgentShape => {
@@ -176,7 +188,9 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
       isPassedOver: part?.reply !== undefined && arriving.length === 0,
       file,
       fileReader,
-      isFileHighlighted: row?.verdicts.some(({ reason }) => reason === 'local') ?? false,
+      isFileHighlighted: offerRows.some(
+        ({ agent, verdicts }) => agent === name && verdicts.some(({ reason }) => reason === 'local'),
+      ),
     }
   })
 
@@ -204,17 +218,18 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
       share: now === undefined || !showsShares ? [] : [noun + now, now],
       waiting: toggles.tasks && !showsShares && lines.length === 0 ? summarizeWaitingTasks(frame, identity) : undefined,
       hasShareChanged: showsShares && before !== undefined && before !== now,
-      holdsOffer: toggles.offers && getUnansweredOffers(frame, name).length > 0,
       draggableTasks: [...unplaced, ...Object.keys(places)],
     }
   })
 
+  // A lesson about the cluster hides the shares on its cards. A user who opens the diagram still wants to see them.
+  const isDiagramOptional = !findByName(getMesosTogglesOfWorld(frame), 'drf')?.on
+  const showsBrackets = toggles.shares || (isDiagramOptional && !input.keyStep?.isQuestion)
   const diagram = toggles.drf
-    ? layOutDominantShareDiagram(frame, layout.area, frameworks, launches, toggles)
+    ? layOutDominantShareDiagram(frame, layout.area, frameworks, launches, { ...toggles, shares: showsBrackets })
     : undefined
-  const taskCards = layOutTaskCards(agents, frameworks, toggles.messages ? launches : [], identities, layout)
-  const arrows = layOutOfferArrows(frame, layout, frameworks, offered, taskCards, identities)
-  const receivers = distinctItems([...offered.values()].map(({ framework }) => framework))
+  const taskCards = layOutTaskCards(agents, toggles.messages ? launches : [], identities, layout)
+  const receivers = distinctItems([...offered.values()].flatMap(({ framework, isOpen }) => (isOpen ? framework : [])))
   const chart = buildTimeChart(input, isOwnRun ? finishedRun : undefined)
   const showsCluster = !chart && !diagram
   const cells = layout.hasRows || !showsCluster ? undefined : buildAgentMapCells(frame, agentNames)
@@ -239,7 +254,7 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
     master: appearanceOf(mesosLeaderOf(frame)),
     rows,
     rowCapacities: layout.hasRows ? capacities : [sumResources(capacities)],
-    /** The frameworks to which the ticket is addressed. If there are none, the master is drawn as a plain card. */
+    /** The frameworks whose replies the master waits for. */
     receivers,
     showsLocks: toggles.locks,
     /** The offer that the user must answer, if any. */
@@ -258,17 +273,20 @@ export function buildMesosScene(input: MesosSceneInput, extras: MesosSceneExtras
           ? 'old leader'
           : 'standby',
     })),
-    arrows,
+    offerCards: showsCluster ? offerCards : [],
+    showsMessages: toggles.messages,
     heartbeats: nodeOfCard !== undefined || input.canBuild ? layOutAgentHeartbeats(frame, layout) : undefined,
     messages:
       showsCluster && toggles.messages
-        ? layOutMesosMessages(frame, focus.messages, layout, taskCards, arrows, identities)
+        ? layOutMesosMessages(frame, focus.messages, layout, taskCards, offerCards, identities)
         : [],
   }
 }
 
-/** Returns the agent whose card, square or row of the offer is at a point. */
-export function findMesosAgentAt({ layout, agentNames, rows }: MesosScene, at: Point): string | undefined {
+/** Returns the agent whose card, square, or row in an offer or in the master is at a point. */
+export function findMesosAgentAt({ layout, agentNames, rows, offerCards }: MesosScene, at: Point): string | undefined {
+  const offerRow = offerCards.flatMap((card) => card.rows).find(({ box }) => rectContains(box, at))
+  if (offerRow) return offerRow.agent
   if (layout.grid) return agentNames[findAgentCellAt(layout.grid, at) ?? -1]
   return [...layout.agents, ...(layout.hasRows ? rows : [])].find(({ box }) => rectContains(box, at))?.name
 }

@@ -1,11 +1,7 @@
-import type { Address } from '../../engine/kernel/role.ts'
-import type { Recording } from '../../engine/record/recording.ts'
 import { leadingMasterState } from '../../protocols/mesos/leader.ts'
 import type { MesosAction, MesosConfig } from '../../protocols/mesos/scenario/config.ts'
 import { toAgentSpecs } from '../../protocols/mesos/scenario/specs.ts'
 import type { MesosNodeState } from '../../protocols/mesos/state.ts'
-import { mesosNodesWithRole } from '../../protocols/mesos/world.ts'
-import { nodeWhereStepHappens } from '../../scene/timeline/laneFolding.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { mesosBeliefs } from './beliefs/masterBeliefs.ts'
@@ -48,8 +44,7 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig, MesosActio
   glossary: mesosGlossary,
   tryIt: { crashLabel: 'Crash' },
   legend: mesosLegend,
-  lanes: getLanes,
-  laneState(frame, address) {
+  nodeStatusOf(frame, address) {
     const status = frame.status(address)
     if (status === undefined || status === 'stopped') return 'absent'
     if (status === 'crashed') return 'down'
@@ -59,14 +54,3 @@ export const mesosViews = defineLabViews<MesosNodeState, MesosConfig, MesosActio
     return isKnown ? 'member' : 'joining'
   },
 })
-
-/**
- * Returns the nodes that get a row in the timeline: the frameworks, the masters, and the agents that take part in at
- * least one step.
- */
-function getLanes(recording: Recording<MesosNodeState>, length: number): readonly Address[] {
-  const frame = recording.frame(length)
-  const involved = new Set(recording.steps.slice(0, length).map((step) => nodeWhereStepHappens(recording, step)))
-  const namesWith = (role: MesosNodeState['role']) => mesosNodesWithRole(frame, role).map(([name]) => name)
-  return [...namesWith('framework'), ...namesWith('master'), ...namesWith('agent').filter((name) => involved.has(name))]
-}

@@ -2,7 +2,6 @@ import type { OverlayAction, OverlayConfig } from '../../protocols/overlays/conf
 import type { OverlayNodeState } from '../../protocols/overlays/peer.ts'
 import { inapplicableOverlayProperties } from '../../protocols/overlays/properties.ts'
 import { createDhtPaletteCommands } from '../dht/commands.ts'
-import { listDhtNodesForTimeline } from '../dht/lanes.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { OverlayParameterControls } from './components/OverlayParameterControls.tsx'
@@ -29,7 +28,6 @@ export const overlayViews = defineLabViews<OverlayNodeState, OverlayConfig, Over
   tryIt: { examples: { disable: 'overlays-can-join' } },
   legend: overlayLegend,
   commands: createDhtPaletteCommands('overlays', 'Repair all nodes'),
-  lanes: listDhtNodesForTimeline,
   hiddenProperties,
-  laneState: getOverlayNodeStatus,
+  nodeStatusOf: getOverlayNodeStatus,
 })

@@ -1,6 +1,5 @@
 import type { QuorumAction, QuorumConfig } from '../../protocols/quorum/config.ts'
 import type { QuorumNodeState } from '../../protocols/quorum/messages.ts'
-import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import { createOnDemandPanel } from '../../ui/hooks/loadOnDemand.tsx'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
@@ -10,6 +9,7 @@ import { QuorumStage } from './components/QuorumStage.tsx'
 import { quorumGlossary } from './glossary.ts'
 import { quorumLegend } from './legend.tsx'
 import { quorumLessons } from './lessons.ts'
+import { formatMessageWithKind } from './model/messageWithKind.ts'
 import { formatQuorumViolationLabel } from './model/violationText.ts'
 import { QuorumCodePane } from './panes/QuorumCodePane.tsx'
 import { QuorumInspector } from './panes/QuorumInspector.tsx'
@@ -52,6 +52,6 @@ export const quorumViews = defineLabViews<QuorumNodeState, QuorumConfig, QuorumA
   ],
   glossary: quorumGlossary,
   tryIt: { crashLabel: 'Crash' },
+  formatMessage: formatMessageWithKind,
   legend: quorumLegend,
-  ...defaultTimelineLaneProvider,
 })

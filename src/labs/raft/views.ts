@@ -1,6 +1,5 @@
 import type { RaftAction, RaftConfig } from '../../protocols/raft/config.ts'
 import type { RaftNodeState } from '../../protocols/raft/state.ts'
-import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { RaftParameterControls } from './components/RaftParameterControls.tsx'
@@ -27,5 +26,4 @@ export const raftViews = defineLabViews<RaftNodeState, RaftConfig, RaftAction>({
   describeViolation: describeRaftViolation,
   glossary: raftGlossary,
   legend: raftLegend,
-  ...defaultTimelineLaneProvider,
 })

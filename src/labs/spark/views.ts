@@ -8,7 +8,6 @@ import { sparkLegend } from './legend.tsx'
 import { sparkLessons } from './lessons.ts'
 import { LINEAGE_TOGGLES } from './model/lineageToggles.ts'
 import { sparkPanes } from './panes/sparkPanes.tsx'
-import { sparkTimelineLanes } from './timelineLanes.ts'
 
 export const sparkViews = defineLabViews<SparkNodeState, SparkConfig, SparkAction>({
   Stage: SparkLabStage,
@@ -24,5 +23,4 @@ export const sparkViews = defineLabViews<SparkNodeState, SparkConfig, SparkActio
   describeViolation: () => undefined,
   glossary: sparkGlossary,
   legend: sparkLegend,
-  ...sparkTimelineLanes,
 })

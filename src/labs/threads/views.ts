@@ -1,10 +1,7 @@
-import { isNodeUp } from '../../engine/kernel/world.ts'
-import { withoutItem } from '../../engine/text/collections.ts'
 import type { ThreadsAction, ThreadsConfig } from '../../protocols/threads/config.ts'
 import { inapplicableThreadInvariantNames } from '../../protocols/threads/properties.ts'
 import { ThreadsSnapshot } from '../../protocols/threads/snapshot.ts'
 import type { ThreadsNodeState } from '../../protocols/threads/state.ts'
-import { SHARED_MEMORY_ADDRESS } from '../../protocols/threads/state.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import { concurrencyGlossaryTerms } from '../../scene/glossary/concurrency.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
@@ -39,8 +36,6 @@ export const threadsViews = defineLabViews<ThreadsNodeState, ThreadsConfig, Thre
   tryIt: { crashLabel: 'Kill thread', hasNoNetwork: true, examples: { disable: 'threads-counter-lock' } },
   glossary: threadsGlossary,
   legend: threadsLegend,
-  lanes: (recording, length) => withoutItem(recording.addressesAt(length), SHARED_MEMORY_ADDRESS),
-  laneState: (frame, name) => (isNodeUp(frame, name) ? 'member' : 'down'),
   formatViolation(property, frame) {
     const { deadlockCycle, race } = new ThreadsSnapshot(frame)
     if (property === 'NoRace') return `Data race on ${race?.on}`

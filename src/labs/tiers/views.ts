@@ -3,7 +3,6 @@ import type { WebTiersNodeState } from '../../protocols/tiers/messages.ts'
 import { cloudGlossaryTerms } from '../../scene/glossary/cloud.ts'
 import { commonGlossaryTerms } from '../../scene/glossary/common.ts'
 import type { Glossary } from '../../scene/glossary/terms.ts'
-import { defaultTimelineLaneProvider } from '../../scene/timeline/defaultLanes.ts'
 import { defineLabViews } from '../lab.ts'
 import { createCodePane, createInvariantsPane, createSidebarPane } from '../sidebarPanes.tsx'
 import { WebTiersStage } from './components/WebTiersStage.tsx'
@@ -36,5 +35,4 @@ export const webTiersViews = defineLabViews<WebTiersNodeState, WebTiersConfig, W
   glossary: tiersGlossary,
   tryIt: { examples: { disable: 'tiers-hedged' } },
   legend: webTiersLegend,
-  ...defaultTimelineLaneProvider,
 })

@@ -6,7 +6,13 @@ import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '..
 import { changedValueInSentence, messageInSentence, say } from '../sentence.ts'
 
 const formatFingerRange = ({ first, last, firstFinger }: Record<'first' | 'last' | 'firstFinger', number>): string =>
-  first === last ? `finger ${first + firstFinger}` : `fingers ${first + firstFinger} to ${last + firstFinger}`
+  first === last
+    ? `finger ${first + firstFinger}`
+    : `fingers ${first + firstFinger} ${last === first + 1 ? 'and' : 'to'} ${last + firstFinger}`
+
+/** A pass over the finger table begins with the first finger. */
+const describeStartOfPass = ({ first }: { readonly first: number }): string =>
+  first === 0 ? ' runs fix_fingers() and' : ''
 
 export const chordFingerSentences: SentencesByFactKind<ChordFingerFact, DhtId> = {
   fixFingersRefused: (_, self) => ({
@@ -15,7 +21,7 @@ export const chordFingerSentences: SentencesByFactKind<ChordFingerFact, DhtId> =
   fingerLookupStarted: ({ index, start, firstFinger, isContinued }, self) => ({
     line: 'fix.ask',
     value: `find_successor(${self} + 2^${index} = ${start})`,
-    says: say`${isContinued ? 'It' : subject(self)} looks up identifier ${start} to find finger ${index + firstFinger}`,
+    says: say`${isContinued ? 'It' : subject(self)} looks up identifier ${start}, the start of finger ${index + firstFinger}`,
   }),
   fingerSent: ({ query, finger }, self) => ({
     line: 'lookup.last',
@@ -30,13 +36,13 @@ export const chordFingerSentences: SentencesByFactKind<ChordFingerFact, DhtId> =
     return {
       line: 'fix.set',
       value: `${finger}`,
-      says: say`${subject(self)} points ${changedValueInSentence(`${formatFingerRange(fact)} to node ${finger}`)}${replaced}`,
+      says: say`${subject(self)}${describeStartOfPass(fact)} points ${changedValueInSentence(`${formatFingerRange(fact)} at node ${finger}`)}${replaced}`,
     }
   },
   fingersKept: (fact, self) => ({
     line: 'fix.set',
     value: `${fact.finger}`,
-    says: say`${subject(self)} keeps ${node(fact.finger)} as ${formatFingerRange(fact)}`,
+    says: say`${subject(self)}${describeStartOfPass(fact)} keeps ${node(fact.finger)} as ${formatFingerRange(fact)}`,
   }),
   lateFingerIgnored: ({ index, firstFinger }, self) => ({
     says: say`${subject(self)} ignores the late reply for finger ${index + firstFinger}, because it has started to rebuild its finger table`,

@@ -7,7 +7,7 @@ import { formatTruncatedList } from '../../protocols/mapreduce/text/phrases.ts'
 import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
-import { nodeAsSentenceObject } from './nodePhrases.ts'
+import { clientAsSentenceObject, isClientOnDatanode, nodeAsSentenceObject } from './nodePhrases.ts'
 
 const namenode = nodeInSentence(NAMENODE)
 const blockLabel = (block: BlockId, data: FileData) => `${block}: ${formatDataSizeLabel(data)}`
@@ -29,19 +29,19 @@ export const datanodeSentences: SentencesByFactKind<DatanodeFact> = {
     explanation`Datanode ${nodeInSentence(self)} learns that ${missing.length === 0 ? 'the rest of the pipeline has stored' : `no acknowledgment came from ${missing.join(' or ')} for`} ${block}`,
   pipelineTimedOut: ({ next }, self) =>
     explanation`Datanode ${nodeInSentence(self)} times out waiting for an acknowledgment from ${nodeInSentence(next)}`,
-  blockAcknowledgmentSent: ({ to, failed }, self) => ({
+  blockAcknowledgmentSent: ({ to, failed }, self, world) => ({
     line: 'store.ack',
     value: failed === null ? 'stored' : `${failed} timed out`,
-    sends: say`${failed === null ? 'sends an acknowledgment' : 'reports the failure'} to ${to === self ? 'the writer on the same machine' : nodeAsSentenceObject(to)}`,
+    sends: say`${failed === null ? 'sends an acknowledgment' : 'reports the failure'} to ${to === self ? `the ${isClientOnDatanode(to, world) ? 'client' : 'writer'} on the same machine` : nodeAsSentenceObject(to)}`,
   }),
-  blockServed: ({ block, data, client }, self) => ({
+  blockServed: ({ block, data, client }, self, world) => ({
     line: 'serve.return',
     value: block,
     says: say`Datanode ${nodeInSentence(self)} ${data === null ? `has no replica of ${block}` : `reads ${block} from its disk`}`,
     sends:
       data === null
-        ? say`returns an error to ${nodeAsSentenceObject(client)}`
-        : say`sends the data (${messageInSentence(formatDataSizeLabel(data))}) directly to ${nodeAsSentenceObject(client)}`,
+        ? say`returns an error to ${clientAsSentenceObject(client, world)}`
+        : say`sends the data (${messageInSentence(formatDataSizeLabel(data))}) directly to ${clientAsSentenceObject(client, world)}`,
   }),
   datanodeHeartbeatSent: ({ hasBlockReport }, self) => ({
     says: say`Datanode ${nodeInSentence(self)} reports that it is alive`,
@@ -67,11 +67,11 @@ export const datanodeSentences: SentencesByFactKind<DatanodeFact> = {
     says: say`Datanode ${nodeInSentence(self)} ${changedValueInSentence(`deletes ${blocks.join(', ')}`)} from its disk`,
   }),
 
-  recordBuffered: ({ bytes, client, next }, self) => ({
+  recordBuffered: ({ bytes, client, next }, self, world) => ({
     line: next === undefined ? 'push.tell' : 'push.forward',
     value: `${bytes} B`,
     says: say`Datanode ${nodeInSentence(self)} ${changedValueInSentence('buffers the record')} (${bytes} B) in memory`,
-    sends: say`${next === undefined ? [] : say`forwards the record to ${nodeInSentence(next)} and `}sends an acknowledgment to ${nodeAsSentenceObject(client)}`,
+    sends: say`${next === undefined ? [] : say`forwards the record to ${nodeInSentence(next)} and `}sends an acknowledgment to ${clientAsSentenceObject(client, world)}`,
   }),
   recordNotBuffered: (_, self) => explanation`Datanode ${nodeInSentence(self)} no longer has the record in its buffer`,
   duplicateAppendIgnored: (_, self) =>
@@ -100,14 +100,14 @@ export const datanodeSentences: SentencesByFactKind<DatanodeFact> = {
     explanation`The primary ${nodeInSentence(self)} learns that the write failed on ${nodeInSentence(secondary)}`,
   secondaryTimedOut: ({ secondary }, self) =>
     explanation`The primary ${nodeInSentence(self)} times out waiting for ${nodeInSentence(secondary)}`,
-  appendAnswered({ client, block, offset, isFull }) {
+  appendAnswered({ client, block, offset, isFull }, _, world) {
     const [value, outcome] =
       offset === null
         ? ['failed', 'the append failed']
         : isFull
           ? ['full', messageInSentence(`${block} is full`)]
           : [`${offset}`, say`the record was ${messageInSentence(`appended at offset ${offset}`)}`]
-    return { line: 'order.return', value, sends: say`tells ${nodeAsSentenceObject(client)} that ${outcome}` }
+    return { line: 'order.return', value, sends: say`tells ${clientAsSentenceObject(client, world)} that ${outcome}` }
   },
 
   leaseRequested: ({ block, hadLease }, self) => ({

@@ -30,7 +30,8 @@ export const hdfsTimelineMarks: TimelineMarksByFactKind<HdfsFact> = {
   datanodesChecked: routine,
   datanodeChecksPaused: routine,
   duplicateBlockIgnored: routine,
-  pipelineAnswered: routine,
+  // A job's figure does not draw the pipelines of its files.
+  pipelineAnswered: ({ isHdfsOnly }) => (isHdfsOnly ? undefined : 'routine'),
   duplicateAppendIgnored: routine,
   bufferingConfirmed: routine,
   secondaryConfirmed: routine,

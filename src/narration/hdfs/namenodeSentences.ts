@@ -1,4 +1,5 @@
 import type { Address } from '../../engine/kernel/role.ts'
+import type { World } from '../../engine/kernel/world.ts'
 import { formatCount } from '../../engine/text/plural.ts'
 import { PRIMARY_LEASE_DURATION_s } from '../../protocols/hdfs/datanode/recordAppend.ts'
 import type { NamenodeFact, ReplicaTransfer } from '../../protocols/hdfs/facts.ts'
@@ -13,11 +14,13 @@ import type { SentencesByFactKind } from '../createFactNarration.ts'
 import { explanation } from '../explanation.ts'
 import { changedValueInSentence, messageInSentence, nodeInSentence, say } from '../sentence.ts'
 import { formatPlacements } from './formatPlacementReason.ts'
-import { nodeAsSentenceObject } from './nodePhrases.ts'
+import { clientAsSentenceObject, nodeAsSentenceObject } from './nodePhrases.ts'
 
 const namenode = nodeInSentence(NAMENODE)
-const repliesTo = (client: Address) => say`replies to ${nodeAsSentenceObject(client)}`
-const returnsErrorTo = (client: Address) => say`returns an error to ${nodeAsSentenceObject(client)}`
+const repliesTo = (client: Address, world: World | undefined) =>
+  say`replies to ${clientAsSentenceObject(client, world)}`
+const returnsErrorTo = (client: Address, world: World | undefined) =>
+  say`returns an error to ${clientAsSentenceObject(client, world)}`
 const recordsReplica = (block: BlockId, datanode: string) =>
   say`The ${namenode} records ${changedValueInSentence(`the new replica of ${block} on ${datanode}`)}`
 
@@ -29,7 +32,7 @@ const DELETION_REASONS: Readonly<Record<ReplicaDeletionReason, string>> = {
 }
 
 export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
-  blockAllocated({ client, file, block, placements, isFileCreated, isHdfsOnly }) {
+  blockAllocated({ client, file, block, placements, isFileCreated, isHdfsOnly }, _, world) {
     const pipeline = placements.map(({ datanode }) => datanode)
     // In a scenario with a MapReduce job, the narration is about the job, so it omits why each datanode was chosen.
     const targets = isHdfsOnly ? formatPlacements(placements) : formatTruncatedList(pipeline)
@@ -39,36 +42,37 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
         : say`${changedValueInSentence(`places ${block}`)} on ${targets}`
     const choice = { line: 'allocate.choose', value: pipeline.join(', ') || 'none' }
     const reply = { line: 'allocate.return', value: block }
-    if (!isFileCreated) return [choice, { ...reply, says: say`The ${namenode} ${placement}`, sends: repliesTo(client) }]
+    if (!isFileCreated)
+      return [choice, { ...reply, says: say`The ${namenode} ${placement}`, sends: repliesTo(client, world) }]
     const says = say`The ${namenode} creates ${file} and ${changedValueInSentence('grants the writer a lease')}`
     return [{ line: 'allocate.lease', value: `${client}`, says }, choice, { ...reply, sends: placement }]
   },
-  writeRefused: ({ client, request, why }) => ({
+  writeRefused: ({ client, request, why }, _, world) => ({
     line: request === 'allocate' ? 'allocate.refuse' : 'complete.refuse',
     outcome: true,
     says: say`The ${namenode} refuses the write, because ${formatHdfsFailure(why)}`,
-    sends: returnsErrorTo(client),
+    sends: returnsErrorTo(client, world),
   }),
-  closeCameTooLate: ({ client, file }) => ({
+  closeCameTooLate: ({ client, file }, _, world) => ({
     line: 'complete.keep',
     says: say`The ${namenode} cannot close ${file}: the writer took too long, so its blocks were discarded`,
-    sends: returnsErrorTo(client),
+    sends: returnsErrorTo(client, world),
   }),
-  fileClosed: ({ client, file, isFirst }) => ({
+  fileClosed: ({ client, file, isFirst }, _, world) => ({
     line: 'complete.keep',
     value: isFirst ? file : `${file} exists`,
     says: isFirst
       ? say`The ${namenode} ${changedValueInSentence(`closes ${file}`)} and records its blocks in the metadata`
       : say`The ${namenode} has already closed ${file}, so it leaves the file unchanged`,
-    sends: repliesTo(client),
+    sends: repliesTo(client, world),
   }),
-  blockLocated: ({ client, file, index, block, locations, isGone }) =>
+  blockLocated: ({ client, file, index, block, locations, isGone }, _, world) =>
     block === null
       ? {
           line: 'locate.return',
           value: 'no such block',
           says: say`The ${namenode} finds no ${isGone ? 'file named' : `finished ${formatBlockPositionInFile(index)} in`} ${file}`,
-          sends: say`tells ${nodeAsSentenceObject(client)} that ${isGone ? 'the file does not exist' : 'there is no more data to read'}`,
+          sends: say`tells ${clientAsSentenceObject(client, world)} that ${isGone ? 'the file does not exist' : 'there is no more data to read'}`,
         }
       : {
           line: 'locate.return',
@@ -76,22 +80,22 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
           says: say`The ${namenode} looks up the ${formatBlockPositionInFile(index)} of ${file} in its metadata`,
           sends: say`replies with the block ID and locations: ${messageInSentence(`${block} on ${locations.join(', ') || 'no live datanode'}`)}`,
         },
-  inputListed({ client, files }) {
+  inputListed({ client, files }, _, world) {
     const count = files?.flatMap(({ blocks }) => blocks).length ?? 0
     return {
       line: 'locate.return',
       value: files ? `${count} blocks` : 'no such file',
       says: say`The ${namenode} looks up the job’s input and finds ${formatCount(count, 'block')}`,
-      sends: say`sends the block locations to ${nodeAsSentenceObject(client)}`,
+      sends: say`sends the block locations to ${clientAsSentenceObject(client, world)}`,
     }
   },
-  fileDeleted: ({ client, file, isKnown }) => ({
+  fileDeleted: ({ client, file, isKnown }, _, world) => ({
     line: 'delete.name',
     value: isKnown ? file : 'no such file',
     says: isKnown
       ? say`The ${namenode} ${changedValueInSentence(`removes ${file} from the namespace`)}, but leaves its blocks for garbage collection`
       : say`The ${namenode} cannot find ${file} in its namespace`,
-    sends: repliesTo(client),
+    sends: repliesTo(client, world),
   }),
   abandonedFileDiscarded: ({ writer, file, blocks }) => ({
     line: 'expire.writer',
@@ -195,28 +199,28 @@ export const namenodeSentences: SentencesByFactKind<NamenodeFact> = {
     says: say`${recordsReplica(block, datanode)}. As far as the namenode knows, every block is fully replicated again`,
   }),
 
-  appendToLeasedFile: ({ client, file, leaseHolder }) => ({
+  appendToLeasedFile: ({ client, file, leaseHolder }, _, world) => ({
     says: say`The ${namenode} refuses the append, because ${nodeAsSentenceObject(leaseHolder)} holds the lease on ${file}`,
-    sends: returnsErrorTo(client),
+    sends: returnsErrorTo(client, world),
   }),
-  appendToMissingFile: ({ client, file }) => ({
+  appendToMissingFile: ({ client, file }, _, world) => ({
     says: say`The ${namenode} cannot find ${file} in its namespace`,
-    sends: returnsErrorTo(client),
+    sends: returnsErrorTo(client, world),
   }),
-  firstBlockNotPlaced: ({ client, file }) => ({
+  firstBlockNotPlaced: ({ client, file }, _, world) => ({
     says: say`The ${namenode} finds no datanode that can store the first block of ${file}`,
-    sends: returnsErrorTo(client),
+    sends: returnsErrorTo(client, world),
   }),
-  lastBlockUnavailable: ({ client, file, block }) => ({
+  lastBlockUnavailable: ({ client, file, block }, _, world) => ({
     says: say`The ${namenode} finds no live replica of ${block}, the last block of ${file}`,
-    sends: returnsErrorTo(client),
+    sends: returnsErrorTo(client, world),
   }),
-  primaryUnavailable: ({ client, block, holder, left_us }) => ({
+  primaryUnavailable: ({ client, block, holder, left_us }, _, world) => ({
     line: 'findPrimary.wait',
     value: `${holder} is unavailable`,
     outcome: true,
     says: say`The ${namenode} must wait until the lease on ${block}, held by ${nodeInSentence(holder)}, expires`,
-    sends: say`tells ${nodeAsSentenceObject(client)} to retry in ${Math.round(left_us / 1e6)} s`,
+    sends: say`tells ${clientAsSentenceObject(client, world)} to retry in ${Math.round(left_us / 1e6)} s`,
   }),
   primaryLocated: ({ block, primary, isNew, hasLease }) => ({
     line: 'findPrimary.return',

@@ -91,7 +91,7 @@ function shuffleAndReduceSteps(job: PrerecordedJob, mapIndex: number): ScenarioK
       at: 'mapsDone()',
       label: 'Maps done',
       claim:
-        '*Every map task has finished*. Reducers may fetch earlier, but the reduce calls must wait, because any map task may emit any key.',
+        '*Every map task has finished*. The reduce calls had to wait for this moment, because any map task may emit any key.',
       check: [{ path: 'counters.MAP_OUTPUT_RECORDS', equals: totalLength(job.maps.map((task) => task.output)) }],
     },
     atMilestone(

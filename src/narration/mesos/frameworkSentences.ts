@@ -52,8 +52,8 @@ export const mesosFrameworkSentences: SentencesByFactKind<MesosFrameworkFact> = 
     const value = formatTaskLaunches(launches)
     const tasks = launches.length === 1 ? 'the task' : 'the tasks'
     const accepts = willSuppress
-      ? say`accepts these resources, declines the rest`
-      : say`accepts these resources and declines the rest of the offer`
+      ? say`replies with ${messageInSentence('accept')}, declines the rest`
+      : say`replies with ${messageInSentence('accept')} and declines the rest of the offer`
     const commits =
       scheduler === 'sharedState' ? say`tries to commit ${tasks} to the shared state` : say`launches ${tasks}`
     return [

@@ -2,6 +2,7 @@ import type { Recording } from '../../engine/record/recording.ts'
 import { stableNamesOfSteps } from '../../engine/run/stableNamesOfSteps.ts'
 import type { ScenarioKeyStep } from '../../engine/scenario/scenario.ts'
 import { ascendingBy } from '../../engine/text/collections.ts'
+import { findEndOfHandover } from '../../narration/chord/keyHandover.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
 import type { DhtId } from '../../protocols/dht/identifiers.ts'
 import { formatHopCount } from '../../protocols/dht/lookupResults.ts'
@@ -120,6 +121,7 @@ export function joinPointerKeySteps(
 ): NumberedKeyStep[] {
   const transfer =
     movedKeys.length === 0 ? 'No key has to move.' : `It sends ${formatKeys(movedKeys)} to the new owner, node ${node}.`
+  const notified = whenFieldEquals(recording, successor, 'predecessor', node)
   return [
     {
       ...whenFieldEquals(recording, node, 'successor', successor),
@@ -127,7 +129,8 @@ export function joinPointerKeySteps(
       claim: `Node [${node}] finds *its successor*, node [${successor}], the first node after identifier ${node}.`,
     },
     {
-      ...whenFieldEquals(recording, successor, 'predecessor', node),
+      ...notified,
+      step: findEndOfHandover(recording.steps, notified.step),
       label: NEW_PREDECESSOR,
       claim: `Node [${successor}] makes node [${node}] *its predecessor*. ${transfer}`,
     },

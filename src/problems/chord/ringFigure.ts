@@ -1,14 +1,17 @@
 import { createArray, maxOverItems } from '../../engine/text/collections.ts'
+import { sumOverItems } from '../../protocols/collections.ts'
 import { type DhtId, sortIdsAscending } from '../../protocols/dht/identifiers.ts'
 import { formatKeyId, formatNodeId, writeInNotation } from '../../protocols/dht/notation.ts'
 import type { BezierCurve } from '../../scene/graphics/geometry.ts'
-import { interpolatePoints, rectCenteredAt } from '../../scene/graphics/geometry.ts'
-import type { RingCircle } from '../../scene/graphics/ringGeometry.ts'
-import { ringArcSvgPath } from '../../scene/graphics/ringGeometry.ts'
+import { interpolatePoints, ORIGIN_POINT, rectCenteredAt } from '../../scene/graphics/geometry.ts'
+import type { RingCircle, RingLayout } from '../../scene/graphics/ringGeometry.ts'
+import { clockwiseAngle, ringAngleAtId, ringArcSvgPath } from '../../scene/graphics/ringGeometry.ts'
+import { POINTER_SPACE, spreadRingIds } from '../../scene/graphics/ringSpread.ts'
+import { layOutTruePositionTicks } from '../../scene/graphics/truePositionTicks.ts'
 import type { FigureColorName, FigurePoint, FigureShape, ProblemFigure } from '../figure.ts'
 import { drawFigureText } from '../figure.ts'
 import { drawFigureArrow, drawFigureArrowhead, formatSvgPathPoint, movePointToward } from '../figureArrow.ts'
-import { clockwiseIdDistance, type PracticeRing } from './ring.ts'
+import type { PracticeRing } from './ring.ts'
 import {
   drawRingLabels,
   estimateRingLabelWidth,
@@ -17,7 +20,6 @@ import {
   pointAroundRing,
   type RingFigureLabel,
 } from './ringLabels.ts'
-import { spreadIdsToAvoidOverlap } from './spreadIdsToAvoidOverlap.ts'
 
 /** The IDs from `from` to `to`. */
 interface IdSpan {
@@ -59,6 +61,8 @@ interface RingFigureContent {
 }
 
 const MIN_RADIUS = 162
+/** If nodes and keys need a larger share of the ring, the ring is drawn larger. */
+const MAX_FILL = 0.9
 const BAND_WIDTH = 13
 const KEY_HEIGHT = 24
 const MAX_TICKS = 64
@@ -82,12 +86,15 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
   )
   const keyWidth = maxOverItems(keys, ({ id }) => estimateRingLabelWidth(formatKeyId(id, notation)) + 10, 30)
   const keyOffset = nodeRadius + 14 + keyWidth / 2
-  const { radius, angleOf } = spreadIfCrowded(size, [
-    [keys.map(({ id }) => id), (keyWidth * MIN_RADIUS) / (MIN_RADIUS + keyOffset) + 6],
-    [ring.nodes, 2 * nodeRadius + 6],
-  ])
+  const stretched = spreadNodesAndKeys(
+    size,
+    { ids: ring.nodes, width: 2 * nodeRadius + POINTER_SPACE },
+    { ids: keys.map(({ id }) => id), width: (keyWidth * MIN_RADIUS) / (MIN_RADIUS + keyOffset) + 6 },
+  )
+  const { radius } = stretched
   const half = radius + keyOffset + keyWidth / 2 + 15
-  const circle = { radius, centre: { x: half, y: half } }
+  const circle = { ...stretched, centre: { x: half, y: half } }
+  const angleOf = (id: DhtId) => ringAngleAtId(circle, id)
   const at = (id: DhtId, offset = 0) => pointAroundRing(circle, angleOf(id), offset)
   const tick = (id: DhtId, offset: number) => `M${formatSvgPathPoint(at(id, 9))}L${formatSvgPathPoint(at(id, offset))}`
   const ticks = createArray(size > MAX_TICKS ? 1 : size, (id) => tick(id, id % 8 === 0 ? 18 : 13))
@@ -125,6 +132,13 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
       return { kind: 'path', d, stroke: range.tone, strokeWidth: BAND_WIDTH }
     }),
     { kind: 'path', d: ticks.join(''), stroke: 'muted', strokeWidth: 0.75 },
+    ...layOutTruePositionTicks(
+      circle,
+      nodes.map(({ id }) => ({ id, radius: nodeRadius })),
+    ).flatMap(({ path, leaderPath }): FigureShape[] => [
+      { kind: 'path', d: leaderPath, stroke: 'muted', strokeWidth: 0.75, isDashed: true },
+      { kind: 'path', d: path, stroke: 'muted', strokeWidth: 1.5 },
+    ]),
     ...keyBoxes.flatMap(({ id, tone, box }): FigureShape[] => [
       { kind: 'path', d: tick(id, keyOffset), stroke: tone, strokeWidth: 1.5 },
       { kind: 'box', ...box, fill: 'paper', stroke: tone },
@@ -151,16 +165,25 @@ export function drawIdentifierRing(content: RingFigureContent): ProblemFigure {
   return { width: 2 * half, height: 2 * half, description: writeInNotation(description, notation), shapes }
 }
 
-/** Keeps all IDs to scale, unless two shapes of one kind would overlap. Each kind has its IDs and its width. */
-function spreadIfCrowded(size: number, kinds: readonly (readonly [ids: readonly DhtId[], width: number])[]) {
-  const isCrowded = kinds.some(([ids, width]) =>
-    sortIdsAscending(ids).some((id, i, sorted) => {
-      const distance = clockwiseIdDistance(sorted.at(i - 1) as DhtId, id, size) || size
-      return (2 * Math.PI * MIN_RADIUS * distance) / size < width
-    }),
+/** The shapes of one kind, and the length along the ring that each of them needs. */
+interface ShapesOnRing {
+  readonly ids: readonly DhtId[]
+  readonly width: number
+}
+
+/** Keys lie outside the nodes, so they take space on the ring only if two of them would overlap. */
+function spreadNodesAndKeys(size: number, nodes: ShapesOnRing, keys: ShapesOnRing): RingLayout {
+  function layOut(...kinds: readonly ShapesOnRing[]): RingLayout {
+    const widths = [...new Map(kinds.flatMap(({ ids, width }) => ids.map((id) => [id, width] as const)))]
+    const radius = Math.max(MIN_RADIUS, sumOverItems(widths, ([, width]) => width) / MAX_FILL / (2 * Math.PI))
+    const shares = new Map(widths.map(([id, width]) => [id, width / (2 * Math.PI * radius)]))
+    return { centre: ORIGIN_POINT, radius, size, spread: spreadRingIds(shares, size) }
+  }
+  const layout = layOut(nodes)
+  const haveSpace = sortIdsAscending(keys.ids).every(
+    (id, i, sorted) => clockwiseAngle(layout, sorted.at(i - 1) as DhtId, id) * layout.radius >= keys.width,
   )
-  const widths = isCrowded ? kinds.flatMap(([ids, width]) => ids.map((id) => [id, width] as const)) : []
-  return spreadIdsToAvoidOverlap(new Map([[0, 0], ...widths]), size, MIN_RADIUS)
+  return haveSpace ? layout : layOut(keys, nodes)
 }
 
 /** Returns a curve that bends toward the center. A wrong arrow bends more, so that it cannot hide a correct arrow. */

@@ -79,7 +79,7 @@ export function applyRingToScenario(scenario: ChordScenario, ring: PartialRing):
     summary: `This ring of ${formatCount(nodes.length, 'node')} is stable, so all pointers are correct. Click a node to see ${hint}, or look up a key.`,
     seed,
     network,
-    config: withoutUndefinedFields({ ...config, nodes, state: undefined, virtualNodes: 1 }),
+    config: withoutUndefinedFields({ ...config, nodes, state: undefined, joinedNode: undefined, virtualNodes: 1 }),
     actions: [],
     expect: [],
     ...(without && { without }),

@@ -1,6 +1,6 @@
 import type { World } from '../../engine/kernel/world.ts'
 import type { Scenario } from '../../engine/scenario/scenario.ts'
-import { createRecord, distinctItems, idsOfItems } from '../../engine/text/collections.ts'
+import { createRecord, distinctItems, idsOfItems, withoutItem } from '../../engine/text/collections.ts'
 import { parsePastedInteger } from '../../engine/text/pastedList.ts'
 import type { ChordConfig, ChordScenario } from '../../protocols/chord/config.ts'
 import type { ChordState } from '../../protocols/chord/messages.ts'
@@ -50,6 +50,10 @@ export const ringSystem = {
   },
   completeScenario(scenario: Scenario): Scenario {
     const { config, actions } = scenario as ChordScenario
+    const { joinedNode, ...stable } = config
+    // The lesson about the fingers after a join is about the same ring as the join itself.
+    if (joinedNode !== undefined && Array.isArray(config.nodes))
+      return { ...scenario, config: { ...stable, nodes: withoutItem(config.nodes, joinedNode) } }
     const script = actions.filter(({ at_step }) => at_step === undefined)
     const [first, last] = [script[0], script.at(-1)]
     // In the run of a finger table, the node joins only so that its table starts empty.
@@ -61,7 +65,8 @@ export const ringSystem = {
     const stateOf = (id: DhtId) => frame.state(id) as ChordState
     const nodes = liveDhtNodes(frame).filter((id) => stateOf(id).successor !== null)
     const keys = Object.fromEntries(nodes.flatMap((id) => Object.entries(stateOf(id).keys)))
-    return { ...scenario, config: { ...(scenario as ChordScenario).config, nodes, keys }, actions: [] }
+    const { joinedNode: _, ...config } = (scenario as ChordScenario).config
+    return { ...scenario, config: { ...config, nodes, keys }, actions: [] }
   },
   applyToScenario: (scenario: Scenario, ring: PracticeRing): Scenario =>
     applyRingToScenario(scenario as ChordScenario, { keys: [], ...ring }),

@@ -23,8 +23,11 @@ export const describeRingWithKeys = ({ keys = [], ...ring }: PracticeRing): stri
 export const describeFingerTableDefinition = (ring: PracticeRing): string =>
   `Fingers are numbered from ${ring.firstFinger ?? 0}. ${describeFingerFormula(ring)}`
 
-export const describeFingerFormula = ({ bits, firstFinger = 0 }: PracticeRing): string =>
-  `Finger i of node n is the first node at or after (n + ${firstFinger === 0 ? '2ⁱ' : '2ⁱ⁻¹'}) mod ${2 ** bits}.`
+export const formatFingerStartFormula = ({ bits, firstFinger = 0 }: PracticeRing): string =>
+  `(n + ${firstFinger === 0 ? '2ⁱ' : '2ⁱ⁻¹'}) mod ${2 ** bits}`
+
+export const describeFingerFormula = (ring: PracticeRing): string =>
+  `Finger i of node n is the first node at or after ${formatFingerStartFormula(ring)}.`
 
 /** Formats the calculation of a finger's start: "42 + 8 = 50" or "(42 + 32) mod 64 = 10". */
 export function formatFingerStartCalculation({ bits }: PracticeRing, node: DhtId, finger: number): string {

@@ -13,7 +13,7 @@ import {
   chordConfigOfExercise,
 } from './chordExercise.ts'
 
-export interface ExerciseFingerTableEntry {
+interface ExerciseFingerTableEntry {
   readonly start: DhtId
   readonly node: DhtId
   /** The finger's node before the join or failure. Present only if the finger changes. */

@@ -52,7 +52,7 @@ export function createTwoFrameworksKeySteps(
     {
       at: `offer(${first.name})`,
       label: 'Offer 1',
-      claim: `The master’s allocation module picks ${first.name} and sends it a *resource offer*: the free resources on each agent (machine).`,
+      claim: `${first.name} registers before ${second.name}, so the master’s allocation module sends ${first.name} the first *resource offer*: the free resources on each agent (machine).`,
       subjects: {},
       check: agents
         .filter(({ name }) => used.includes(name))

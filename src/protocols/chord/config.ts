@@ -101,6 +101,10 @@ export const chordConfigSchema = strictObjectSchema({
     'Maps the identifier of a node to its initial successors and predecessor. Use it to start with a ring whose pointers are wrong.',
     v.record(numericKeyStringSchema, nodeState),
   ),
+  joinedNode: optionalField(
+    'A node from `nodes` that has just joined. Its finger table is empty, and no finger points to it yet.',
+    dhtIdSchema,
+  ),
   successors: optionalField(
     'How many of the next nodes on the ring each node remembers (its successor list). The paper calls this number r.',
     integerSchema(1, MAX_SUCCESSOR_LIST_LENGTH),

@@ -73,6 +73,7 @@ function validateConfig(config: ChordConfig, isValid: IsValidAtPath): Validation
     ...validateTablesAndTimers(config, count, isValid),
   )
   if (isValid(['config', 'state'])) errors.push(...validateInitialPointers(config, isValid))
+  if (machines !== undefined && isValid(['config', 'joinedNode'])) errors.push(...validateJoinedNode(config))
   if (isValid(['config', 'keys'])) errors.push(...validateDhtKeys(config.keys ?? {}, size, 'ring'))
   return errors
 }
@@ -119,6 +120,12 @@ function validateTablesAndTimers(config: ChordConfig, count: number, isValid: Is
     }
   }
   return errors
+}
+
+function validateJoinedNode({ joinedNode, nodes }: ChordConfig): ValidationError[] {
+  return joinedNode === undefined || (Array.isArray(nodes) && nodes.length > 1 && nodes.includes(joinedNode))
+    ? []
+    : [createExpectedGotError('config.joinedNode', 'one of several nodes that are listed in `nodes`', joinedNode)]
 }
 
 /** Checks that each entry of `config.state` belongs to a node of the ring and fits the successor list length. */

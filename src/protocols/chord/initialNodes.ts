@@ -1,5 +1,5 @@
 import type { RandomStream } from '../../engine/kernel/random.ts'
-import { createArray } from '../../engine/text/collections.ts'
+import { createArray, withoutItem } from '../../engine/text/collections.ts'
 import {
   ITEMS_BETWEEN_GENERATOR_YIELDS,
   pickDistinctIntegersPausably,
@@ -16,7 +16,7 @@ import { emptyChordState, setSuccessorList, storeChordKeys } from './state.ts'
 /**
  * Yields the initial nodes in ascending order. They form a correct ring with full successor lists and finger tables,
  * and each key is on its owner and its replicas (slides 9, 10, 29 to 31). `config.state` overrides the pointers of
- * individual nodes.
+ * individual nodes, and the fingers are those from before `config.joinedNode` joined.
  */
 export function* createInitialChordNodes(config: ChordConfig, workload: RandomStream): Generator<[DhtId, ChordState]> {
   for (const member of createInitialChordNodesInBatches(config, workload)) if (member !== undefined) yield member
@@ -32,14 +32,18 @@ export function* createInitialChordNodesInBatches(
 ): Generator<[DhtId, ChordState] | undefined> {
   const ids = yield* identifiersInSlices(config, workload)
   const stores = yield* keyStores(config, ids, workload)
-  const fingers = new IdealFingerTableCalculator(ids, config.bits)
+  const { joinedNode } = config
+  const fingers = new IdealFingerTableCalculator(
+    joinedNode === undefined ? ids : withoutItem(ids, joinedNode),
+    config.bits,
+  )
   for (let i = 0; i < ids.length; i++) {
     const id = ids[i] as DhtId
     const state = emptyChordState()
     const override = config.state?.[id]
     setSuccessorList(state, override?.successors ?? following(ids, i, config.successors), config.successors)
     state.predecessor = override === undefined ? (ids.at(i - 1) as DhtId) : override.predecessor
-    state.fingers = Object.freeze(fingers.next(id))
+    if (id !== joinedNode) state.fingers = Object.freeze(fingers.next(id))
     const keys = stores.get(id)
     if (keys !== undefined) storeChordKeys(state, keys)
     yield [id, state]

@@ -29,6 +29,7 @@ type Replace = (found: unknown, kind: Kind) => unknown
 export const FIELDS_THAT_ACCEPT_NAMES: Readonly<Record<string, Kind>> = {
   nodes: 'nodes',
   node: 'nodes',
+  joinedNode: 'nodes',
   via: 'nodes',
   from: 'nodes',
   groups: 'nodes',

@@ -92,7 +92,7 @@ export type DatanodeFact = FactUnionFromTable<{
   blockStored: BlockData & { file: string }
   duplicateBlockIgnored: Block
   blockForwarded: BlockData & { next: string }
-  pipelineAnswered: Block & { missing: readonly Address[] }
+  pipelineAnswered: Block & { missing: readonly Address[]; isHdfsOnly: boolean }
   pipelineTimedOut: { next: string }
   blockAcknowledgmentSent: { to: Address; failed: string | null }
   blockServed: Block & { data: FileData | null; client: Address }

@@ -140,3 +140,7 @@ export function createCrossMarkSvgPath({ x, y }: Point, reach: number): string {
 export function curveBetweenColumns(from: Point, to: Point, x = (from.x + to.x) / 2): BezierCurve {
   return { from, control: { x, y: from.y }, control2: { x, y: to.y }, to }
 }
+
+/** Returns the distance from a point to the nearest point of a rectangle. */
+export const distanceToRect = (point: Point, { x, y, width, height }: PixelRect): number =>
+  distance(point, { x: clamp(point.x, x, x + width), y: clamp(point.y, y, y + height) })

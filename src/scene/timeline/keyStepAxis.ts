@@ -23,7 +23,6 @@ export function createAxisWithEvenKeyStepSpacing(
     last: stops[intervals] as number,
     width,
     keyStepInterval: interval,
-    spacing: width / (positionAt(intervals) - positionAt(0)),
     x(step) {
       const position = recording.timelinePositionOf(step)
       const reached = positions.findLastIndex((item) => item <= position)
@@ -38,6 +37,5 @@ export function createAxisWithEvenKeyStepSpacing(
       const position = positionAt(i) + (index - i) * (positionAt(i + 1) - positionAt(i))
       return clamp(recording.stopAt(Math.round(position)), stops[i] as number, stops[i + 1] as number)
     },
-    ticks: () => [],
   }
 }

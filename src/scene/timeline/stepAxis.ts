@@ -67,27 +67,18 @@ export interface StepAxis extends VisibleStepRange {
   readonly width: number
   /** Pixels between two key steps, if the axis spaces them evenly. */
   readonly keyStepInterval?: number
-  /** The distance in pixels between two consecutive steps that the → key visits. */
-  readonly spacing: number
   readonly x: (step: number) => number
   /** Returns the visible step nearest to `x`. Only steps that the → key visits are considered. */
   readonly stepAt: (x: number) => number
-  /** Returns the x coordinates of the tick marks, with one mark per `every` timeline positions. */
-  readonly ticks: (every: number) => number[]
 }
 
 /** The default mapping, which skips no steps: the position of a step is its number. */
 const EVERY_STEP: StepToTimelinePositionMapping = { timelinePositionOf: (step) => step, stopAt: (number) => number }
 
-/**
- * Creates an axis that spreads a range of steps over `width` pixels.
- *
- * @param openEnd whether to leave space for one more step, for messages that are still in flight at the end.
- */
+/** Creates an axis that spreads a range of steps over `width` pixels. */
 export function createStepAxis(
   { first, last }: VisibleStepRange,
   width: number,
-  openEnd = false,
   positions: StepToTimelinePositionMapping = EVERY_STEP,
   /**
    * The timeline position of step `last`. It can change while the run is being recorded, so a caller that memoizes the
@@ -96,23 +87,15 @@ export function createStepAxis(
   lastPosition = positions.timelinePositionOf(last),
 ): StepAxis {
   const start = positions.timelinePositionOf(first)
-  const end = Math.max(start + 1, lastPosition + (openEnd ? 1 : 0))
+  const end = Math.max(start + 1, lastPosition)
   const spacing = width / (end - start)
   const x = (step: number) => (positions.timelinePositionOf(step) - start) * spacing
   return {
     first,
     last,
     width,
-    spacing,
     x,
     stepAt: (at) => clamp(positions.stopAt(Math.max(0, Math.round(start + at / spacing))), first, last),
-    ticks: (every) => {
-      const found: number[] = []
-      for (let position = Math.ceil(start / every) * every; position <= lastPosition; position += every) {
-        found.push((position - start) * spacing)
-      }
-      return found
-    },
   }
 }
 

@@ -47,6 +47,8 @@ interface Player extends AnimationTarget {
    * first.
    */
   forward: () => void
+  /** Animates a later step as if it were the next one. */
+  stepTo: (step: number) => void
   /** Quickly animates to a later step, by default from the cursor. */
   animateTo: (step: number, from?: number) => void
   /** Jumps to the previous step or key step, without animation. */
@@ -106,10 +108,10 @@ export const usePlayer = create<Player>()((set, get) => {
   const commit = (next: number): void => mainSession.getState().goTo(next)
 
   /** Animates the move from the cursor to the next step. Background events, such as regular heartbeats, are skipped. */
-  function animateStep(): void {
+  function animateStep(step?: number): void {
     const opened = getVisibleRun()
     if (opened === undefined || atEnd()) return set({ playing: false })
-    const next = getNextStepForPlayback(opened)
+    const next = step ?? getNextStepForPlayback(opened)
     if (get().playing ? reducedMotion() : shouldSkipAnimation()) return arriveAt(next)
     set({ targetStep: next })
     playMovesTo(next, planMovesToStep(opened, next))
@@ -241,6 +243,11 @@ export const usePlayer = create<Player>()((set, get) => {
     setSpeed: (speed) => set({ speed }),
     setSteppingMode: (steppingMode) => set({ steppingMode }),
     forward: () => forwardBy(get().steppingMode),
+    stepTo(step) {
+      finishAnimation()
+      set({ playing: false })
+      animateStep(step)
+    },
     animateTo(step, from = cursor()) {
       if (from >= step) return
       const startOfAnimation = cursor()

@@ -5,6 +5,7 @@ import { builtInScenarioNameOf, type LoadedRun } from '../session/openRun.ts'
 import { isOwnSystem } from '../session/ownSystem.ts'
 import { getRunOfMainSession, mainSession } from '../session/session.ts'
 import { hasKeySteps, KEY_STEPS_MODE_THRESHOLD_STEPS, keyStepsOfRun } from './keySteps.ts'
+import { getPositionWithStepClosed } from './openedStep.ts'
 import { isSteppingByKeySteps, switchSteppingMode, usePlayer } from './player.ts'
 import { listStepsVisitedInKeyStepMode, type SteppingMode } from './stops.ts'
 
@@ -36,7 +37,7 @@ export function steppingModeIfLinkOmitsIt(opened: LoadedRun): SteppingMode {
  * mode anyway.
  */
 export function steppingModeToWriteInLink(opened: LoadedRun): SteppingMode | undefined {
-  const { steppingMode } = usePlayer.getState()
+  const steppingMode = getPositionWithStepClosed(opened).mode
   return isEmbedded || steppingMode === steppingModeIfLinkOmitsIt(opened) || !hasKeySteps(opened)
     ? undefined
     : steppingMode

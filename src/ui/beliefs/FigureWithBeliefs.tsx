@@ -39,8 +39,10 @@ export function FigureWithBeliefs({ source, hasPanel, children }: FigureWithBeli
   const isAllowed = useIsCardAllowed()
   // In "Build your own", a click on any node brings a closed card back.
   const isShown = isRequested || (isOwnSystem && chosen !== undefined)
+  const config = useSession(({ opened }) => opened?.scenario.config)
+  const isReplaced = useView(({ toggles }) => config !== undefined && source.isReplaced?.(toggles, config))
   const node = useSession(({ opened }) =>
-    opened && isAllowed && !hasPanel && (isShown || readBeliefs(source, opened.frame, chosen))
+    opened && isAllowed && !hasPanel && !isReplaced && (isShown || readBeliefs(source, opened.frame, chosen))
       ? findNodeOfCard(source, opened.frame, chosen)
       : undefined,
   )

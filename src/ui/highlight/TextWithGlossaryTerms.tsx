@@ -1,11 +1,11 @@
 import { type ReactNode, use } from 'react'
 import { type Glossary, splitAtGlossaryTerms } from '../../scene/glossary/terms.ts'
 import { isEmbedded } from '../../store/embedded.ts'
-import { TimelineLaneProviderContext } from '../narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../narration/useNodeChipStyle.ts'
 
 /** Returns the current lab's glossary. It is empty in an embed and on pages without a lab. */
 export function useLabGlossary(): Glossary {
-  return { glossary: {}, ...(isEmbedded ? undefined : use(TimelineLaneProviderContext)) }.glossary
+  return { glossary: {}, ...(isEmbedded ? undefined : use(SharedLabViewsContext)) }.glossary
 }
 
 /** Renders `text` and marks the lab's glossary terms in it, so that hovering shows their definitions. */

@@ -11,8 +11,8 @@ export type HighlightableElement = HTMLElement | SVGElement
  * Matches the elements that represent something the narration can mention, such as a node, a message or a line of code.
  */
 export const HIGHLIGHTABLE_ELEMENT_SELECTOR =
-  '[data-node], [data-card], [data-lane-of], [data-message], [data-flying], [data-event], [data-line], [data-field], [data-key]'
-const HIGHLIGHTABLE_SELECTOR = `${HIGHLIGHTABLE_ELEMENT_SELECTOR}, [data-lane], [data-flight], [data-pointer]`
+  '[data-node], [data-card], [data-lane-of], [data-message], [data-flying], [data-arrow], [data-line], [data-field], [data-key]'
+const HIGHLIGHTABLE_SELECTOR = `${HIGHLIGHTABLE_ELEMENT_SELECTOR}, [data-pointer]`
 
 export const readMentionedItemFromElement = ({
   dataset,
@@ -21,17 +21,16 @@ export const readMentionedItemFromElement = ({
     ? undefined
     : { kind: dataset.mention as ItemMentionedInNarration['kind'], text: dataset.text ?? '' }
 
-const nodeOf = ({ dataset }: HighlightableElement) => dataset.node ?? dataset.card ?? dataset.lane ?? dataset.laneOf
+const nodeOf = ({ dataset }: HighlightableElement) => dataset.node ?? dataset.card ?? dataset.laneOf
 
 function matchesMention(
   element: HighlightableElement,
   { kind, text }: ItemMentionedInNarration,
-  { nodes, messages, steps, lines, fields }: NarrationHighlightTargets,
+  { nodes, messages, lines, fields }: NarrationHighlightTargets,
 ): boolean {
-  const { message, flight, flying, event, line, field, key, pointer } = element.dataset
+  const { message, arrow, flying, line, field, key, pointer } = element.dataset
   if (key !== undefined) return kind !== 'node' && key === text
   if (line !== undefined) return lines.includes(line)
-  if (event !== undefined) return steps.includes(Number(event))
   if (pointer !== undefined) {
     const [name = '', from = ''] = pointer.split(' ')
     return nodes.includes(from) && (kind === 'node' || fields.includes(name))
@@ -43,7 +42,7 @@ function matchesMention(
   }
   const node = nodeOf(element)
   return node === undefined
-    ? messages.some(({ id }) => id === Number(message ?? flight ?? flying))
+    ? messages.some(({ id }) => id === Number(message ?? arrow ?? flying))
     : nodes.includes(node)
 }
 

@@ -5,19 +5,19 @@ import { showLoadErrorNotice } from '../../store/notices.ts'
 interface OnDemand<Value> {
   /** Rejects if loading fails. The next call tries again. */
   readonly load: () => Promise<void>
-  /** Starts to load the value, and returns undefined until it has arrived. */
-  readonly useValue: (onError?: () => void) => Value | undefined
+  /** Starts to load the value if it is needed, and returns undefined until it has arrived. */
+  readonly useValue: (onError?: () => void, isNeeded?: boolean) => Value | undefined
 }
 
 /** Loads code when a component first needs it. `React.lazy` would cache a failed load, and would delay a fast one. */
 export function loadOnDemand<Value>(fetchValue: () => Promise<Value>): OnDemand<Value> {
   const useLoaded = create<{ readonly value?: Value }>()(() => ({}))
   const load = async () => useLoaded.setState({ value: await fetchValue() })
-  function useValue(onError?: () => void): Value | undefined {
+  function useValue(onError?: () => void, isNeeded = true): Value | undefined {
     const { value } = useLoaded()
     useEffect(() => {
-      if (value === undefined) load().catch(() => onError?.())
-    }, [value, onError])
+      if (isNeeded && value === undefined) load().catch(() => onError?.())
+    }, [value, onError, isNeeded])
     return value
   }
   return { load, useValue }

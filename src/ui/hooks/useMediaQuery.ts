@@ -17,10 +17,5 @@ export function useMediaQuery(query: string): boolean {
 
 /** Matches a phone in either orientation. */
 export const PHONE_MEDIA_QUERY = `${BREAKPOINTS.phone}, ${BREAKPOINTS.short} and ${BREAKPOINTS.medium}`
-/**
- * Matches a short window, or a window so narrow that the sidebar is below the stage. The timeline is then shorter and
- * has fewer lanes.
- */
-export const COMPACT_MEDIA_QUERY = `${BREAKPOINTS.low}, ${BREAKPOINTS.narrow}`
 /** Matches a touch screen, where controls are larger. */
 export const TOUCH_MEDIA_QUERY = '(pointer: coarse)'

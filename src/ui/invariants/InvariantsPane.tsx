@@ -3,7 +3,7 @@ import { propertySuiteOf } from '../../engine/run/protocol.ts'
 import { findPropertyStatusChanges } from '../../scene/timeline/propertyHistory.ts'
 import type { PaneId } from '../../store/paneId.ts'
 import { useLoadedRun } from '../../store/session/session.ts'
-import { TimelineLaneProviderContext } from '../narration/useNodeChipStyle.ts'
+import { SharedLabViewsContext } from '../narration/useNodeChipStyle.ts'
 import { type InvariantListProps, useFeatureSlotContents } from '../slots.tsx'
 import { InvariantRow, type InvariantRowModel, putFailingInvariantsFirst } from './InvariantRow.tsx'
 import styles from './InvariantsPane.module.css'
@@ -21,7 +21,7 @@ interface InvariantsPaneProps {
  * restored.
  */
 export function InvariantsPane({ hidden = [], explainedBy = {} }: InvariantsPaneProps) {
-  const lab = use(TimelineLaneProviderContext) ?? {}
+  const lab = use(SharedLabViewsContext) ?? {}
   const opened = useLoadedRun()
   const recording = opened?.recording
   const length = opened?.length ?? 0

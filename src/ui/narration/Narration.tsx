@@ -2,7 +2,7 @@ import { type ComponentProps, type ComponentType, useContext } from 'react'
 import { PLAIN_NOTATION } from '../../engine/record/notation.ts'
 import { type Sentence, sentenceToText } from '../../engine/record/stepNote.ts'
 import { restoreFormulas } from '../../narration/story/formulaMarkup.ts'
-import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
+import type { SharedLabViews } from '../../scene/sharedLabViews.ts'
 import { useCurrentLectureStopStore } from '../../store/presentedStop.ts'
 import { useIsPresenting } from '../../store/view.ts'
 import { TextWithFormulas, useHasFormulas } from '../formula/TextWithFormulas.tsx'
@@ -13,7 +13,7 @@ import { getPlainNodeChipStyle, type NodeChipStyleGetter } from './NodeChip.tsx'
 import { renderSegments } from './renderSegments.tsx'
 import { planSentenceLines } from './sentenceLines.ts'
 import { truncateLongWords } from './truncateLongWords.ts'
-import { TimelineLaneProviderContext, useNodeChipStyle } from './useNodeChipStyle.ts'
+import { SharedLabViewsContext, useNodeChipStyle } from './useNodeChipStyle.ts'
 import { useNotation } from './useNotation.ts'
 import { useParagraphBox } from './useParagraphBox.ts'
 
@@ -97,8 +97,8 @@ export function NarrationWithoutAriaLive({
   const text = sentenceToText(sentence)
   const hasFormulas = useHasFormulas()
   const glossary = useLabGlossary()
-  const lab: (TimelineLaneProvider & { SentenceText?: ComponentType<{ text: string }> }) | undefined =
-    useContext(TimelineLaneProviderContext)
+  const lab: (SharedLabViews & { SentenceText?: ComponentType<{ text: string }> }) | undefined =
+    useContext(SharedLabViewsContext)
   const SentenceText = lab?.SentenceText
   // The key gives the browser's page translation a whole new paragraph, instead of only the changed words.
   return (

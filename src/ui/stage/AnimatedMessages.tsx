@@ -198,9 +198,14 @@ function sheetPath(width: number, height: number): string {
   return `M${-width / 2} ${-height / 2}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`
 }
 
-function useMessagePosition(
-  { id, rest }: MessageDrawingModel<MessageTravelPath>,
-  group: RefObject<SVGGElement | null>,
+/**
+ * Calls `draw` with a message's position on its path, in 0..1, during a step's animation and on the clock.
+ *
+ * @param group is hidden before the message is sent and after it is delivered.
+ */
+export function useMessagePosition(
+  { id, rest }: Pick<MessageDrawingModel<MessageTravelPath>, 'id' | 'rest'>,
+  group: RefObject<SVGGElement | null> | undefined,
   draw: (t: number) => void,
 ): void {
   const recording = useSession(({ opened }) => opened?.recording)
@@ -211,12 +216,12 @@ function useMessagePosition(
     const progress = isOnClock && !isMotionReduced ? progressOnClock(recording?.message(id), now_us) : undefined
     if (progress !== undefined || drawn.current !== undefined)
       draw(progress === undefined ? rest : passThroughRest(rest, progress))
-    group.current?.toggleAttribute('data-delivered', progress === 1)
+    group?.current?.toggleAttribute('data-delivered', progress === 1)
     drawn.current = progress
   })
   useStepAnimation(({ phase, move }) => {
-    group.current?.toggleAttribute('data-unsent', phase === 'changing' && move?.departing.has(id) === true)
-    group.current?.toggleAttribute('data-arriving', move?.arriving.has(id) === true)
+    group?.current?.toggleAttribute('data-unsent', phase === 'changing' && move?.departing.has(id) === true)
+    group?.current?.toggleAttribute('data-arriving', move?.arriving.has(id) === true)
   })
 }
 

@@ -24,6 +24,7 @@ import { type FigureViews, useViewSwitch } from './figureViews.tsx'
 import { MessageMenu } from './MessageMenu.tsx'
 import { FigureViewSwitchContext, RunPageActionsContext } from './runPageActions.ts'
 import styles from './StageFigure.module.css'
+import { combineNestedMenus } from './selection/combineNestedMenus.ts'
 import { SelectionActions } from './selection/SelectionActions.tsx'
 import { NodeMenusInStackLayerContext } from './stackLayerContext.ts'
 import { type HighlightSubject, useHighlightSubject } from './useHighlightSubject.ts'
@@ -54,7 +55,7 @@ type OpenMenu = { readonly at: Point; readonly instruction?: string } & (
  * An element with `data-node` is a node. A click selects the node and shows its actions as buttons, and a click on the
  * background clears the selection. A right click or a long press opens the same actions as a menu. The figure is a
  * single tab stop: the up and down arrows select a node, and Enter shows its buttons. A node inside another, such as a
- * block in a datanode, has the actions of the outer node, with its own items added.
+ * block in a datanode, has its own actions first, and then those of the outer node.
  */
 export function StageFigure({
   stage,
@@ -65,9 +66,11 @@ export function StageFigure({
   menuTitle = (id) => `Node ${id}`,
   menuOf,
   staticShapes,
+  movingShapes,
   messages = [],
   space = SCREEN_SPACE,
   tableView,
+  isTableShown = stage.toggles.table,
   emptyText,
   actions,
   views,
@@ -94,11 +97,15 @@ export function StageFigure({
   menuOf(id: Address): readonly MenuItem[]
   /** The SVG content that does not move during a step. */
   staticShapes: ReactNode
+  /** The SVG content that travels above the messages. */
+  movingShapes?: ReactNode
   messages: readonly MessageDrawingModel<MessageTravelPath>[] | undefined
   /** The coordinates of the shapes, the messages and all points that are passed to the lab. */
   space?: FigureSpace
   /** The table that replaces the figure while the table view is on. */
   tableView: ReactNode
+  /** Set this to show `tableView` in another view too. */
+  isTableShown?: boolean
   /** The text to show when there is nothing to draw. */
   emptyText?: string
   /** An `ActionBar`, which the run page shows beside the narration. */
@@ -133,9 +140,10 @@ export function StageFigure({
   const [menu, setMenu] = useState<OpenMenu>()
   // A click also focuses the figure, but only keyboard users need to see the focus ring.
   const [clicked, setClicked] = useState(false)
-  const itemsOf = (nodes: NestedNodes) =>
-    hasActions ? nodes.flatMap((node) => layer?.menuOf(node) ?? menuOf(node)).filter(isOffered) : []
-  useSearchableFigure(stage, ids, menuTitle, (node) => itemsOf([node]), target && !hasActivity ? views : undefined)
+  const ownItemsOf = (node: Address) => (hasActions ? (layer?.menuOf(node) ?? menuOf(node)).filter(isOffered) : [])
+  const actionsOf = (nodes: NestedNodes) => combineNestedMenus(nodes, ownItemsOf, menuTitle)
+  const itemsOf = (nodes: NestedNodes) => actionsOf(nodes).items
+  useSearchableFigure(stage, ids, menuTitle, ownItemsOf, target && !hasActivity ? views : undefined)
   const openNodes = (nodes: NestedNodes, at: Point) => {
     select(nodes.at(-1))
     setButtons(undefined)
@@ -152,9 +160,9 @@ export function StageFigure({
     if (key === 'Enter' && itemsOf(nodes).length > 0) showButtons(nodes)
     else openNodes(nodes, getMenuPosition(figure, 'node', node))
   }
-  const buttonItems = buttons && buttons.nodes.at(-1) === chosen ? itemsOf(buttons.nodes) : []
+  const buttonActions = actionsOf(buttons && buttons.nodes.at(-1) === chosen ? buttons.nodes : [])
   // Otherwise the buttons would come back by themselves when the node is selected again.
-  if (buttons && buttonItems.length === 0) setButtons(undefined)
+  if (buttons && buttonActions.items.length === 0) setButtons(undefined)
   // The drawing is hidden from screen readers, so they need to be told which node an arrow key has selected.
   const [announced, setAnnounced] = useState<Address>()
   const selectByKey = (node: Address) => {
@@ -230,7 +238,7 @@ export function StageFigure({
             if (event.buttons === 0) onHover?.(nodeAt(event))
           }}
         >
-          {size && !toggles.table && (
+          {size && !isTableShown && (
             <>
               {background}
               <svg width={size.width} height={size.height} aria-hidden="true">
@@ -239,11 +247,12 @@ export function StageFigure({
               <svg data-moving className={styles.moving} width={size.width} height={size.height} aria-hidden="true">
                 <g transform={transform}>
                   <AnimatedMessages messages={messages} onOpen={openMessage} />
+                  {movingShapes}
                 </g>
               </svg>
             </>
           )}
-          {toggles.table && tableView}
+          {isTableShown && tableView}
           {emptyText !== undefined && <p className={styles.empty}>{emptyText}</p>}
         </div>
         <span className="visually-hidden" aria-live="polite" data-selection-status>
@@ -254,19 +263,19 @@ export function StageFigure({
             stage={stage}
             node={chosen}
             clicked={buttons.clicked}
-            title={menuTitle(buttons.nodes[0] as Address)}
-            showsTitle={buttons.nodes.length > 1}
-            items={buttonItems}
+            title={menuTitle(buttonActions.owner ?? chosen)}
+            showsTitle={buttonActions.owner !== chosen}
+            items={buttonActions.items}
             onClose={() => setButtons(undefined)}
           />
         )}
-        {size && !toggles.table && overlay}
+        {size && !isTableShown && overlay}
         {/* In presenter mode, the table view fills the stage, so hide the lab's cards, which would cover it. */}
         {!(presenting && toggles.table) && children}
         {!isEmbedded && !isQuestionOpen && (
           <FigureDragController
             box={box}
-            messages={toggles.table ? [] : messages}
+            messages={isTableShown ? [] : messages}
             getDragBehavior={layer ? undefined : getDragBehavior}
             nodeAt={nodeAt}
             onDragStart={closeMenu}
@@ -277,7 +286,7 @@ export function StageFigure({
         {menu && 'nodes' in menu && (
           <ContextMenu
             at={menu.at}
-            title={menuTitle(menu.nodes[0] as Address)}
+            title={menuTitle(actionsOf(menu.nodes).owner as Address)}
             instruction={menu.instruction}
             items={itemsOf(menu.nodes)}
             onClose={closeMenu}

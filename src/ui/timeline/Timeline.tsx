@@ -1,35 +1,36 @@
-import { GitBranch, SkipBack, Undo2 } from 'lucide-react'
+import { GitBranch, Undo2 } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { memo, type ReactNode } from 'react'
-import type { TimelineLaneProvider } from '../../scene/timeline/spaceTimeLayout.ts'
+import type { SharedLabViews } from '../../scene/sharedLabViews.ts'
 import { openComparisonPage } from '../../store/compareSide.ts'
-import { useTargetKeyStep } from '../../store/player/atCursor.ts'
-import { usePlayer, useSteppingMode } from '../../store/player/player.ts'
+import { useAnimationTarget, useTargetKeyStep } from '../../store/player/atCursor.ts'
+import { useOpenedStep } from '../../store/player/openedStep.ts'
+import { useSteppingMode } from '../../store/player/player.ts'
 import { getEarliestStepToRewindTo, getNextStepForPlayback } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useLoadedRun, useRunWithoutCursor, useSession } from '../../store/session/session.ts'
 import { entryToUndo } from '../../store/session/undoHistory.ts'
-import { IconButton } from '../controls/IconButton.tsx'
 import menu from '../menus/ContextMenu.module.css'
 import { MenuContent } from '../menus/ContextMenu.tsx'
 import { BranchMenuItems, describeBranch } from './controls/BranchMenuItems.tsx'
 import { PlaybackControls } from './controls/PlaybackControls.tsx'
-import { PlaybackSpeedMenu } from './controls/PlaybackSpeedMenu.tsx'
 import picker from './controls/pickers.module.css'
-import { SteppingModeSwitch } from './controls/SteppingModeSwitch.tsx'
-import { formatStepPosition, getStepCounterText } from './controls/stepCounterText.ts'
+import { StepDetailSwitch } from './controls/StepDetailSwitch.tsx'
+import { formatMessagePosition, formatStepPosition, getStepCounterText } from './controls/stepCounterText.ts'
 import { describeUndoEntry, undoLastAction } from './controls/undoRedo.ts'
 import { RecordingProgress } from './RecordingProgress.tsx'
 import styles from './Timeline.module.css'
 import { TimelinePlot } from './TimelinePlot.tsx'
-import { formatInFlightCount, formatShortSimulatedTime } from './timelineText.ts'
+import { formatInFlightCount } from './timelineText.ts'
 
 /** Shows the position in the run, such as "Step 8 of 16". */
 function StepCounter({ opened }: { opened: LoadedRun }) {
   const { cursor, frame } = opened
-  const mode = useSteppingMode()
-  const targetKeyStep = useTargetKeyStep()
-  const { position, total = '' } = getStepCounterText(opened, mode, targetKeyStep ?? cursor)
+  const { targetKeyStep, targetStep = cursor } = useAnimationTarget()
+  const [mode, openedStep] = [useSteppingMode(), useOpenedStep()]
+  const { position, total = '' } = openedStep
+    ? getStepCounterText(opened, 'keySteps', openedStep.keyStep)
+    : getStepCounterText(opened, mode, targetKeyStep ?? cursor)
   return (
     <p
       className={styles.steps}
@@ -37,31 +38,26 @@ function StepCounter({ opened }: { opened: LoadedRun }) {
       data-counter
     >
       <b>{position}</b> {total}
+      {openedStep?.messages[0] && (
+        <span className={styles.message}>{` ${formatMessagePosition(openedStep.messages, targetStep)}`}</span>
+      )}
     </p>
   )
 }
 
 interface TimelineProps {
-  /** Provides the lanes of the space-time diagram. */
-  readonly lab: TimelineLaneProvider
-  /** Set while the stage shows a space-time diagram of its own. */
-  readonly hidesDiagram: boolean
-  /** Whether the Messages drawer is open. */
-  readonly showsMessages: boolean
+  readonly lab: SharedLabViews
   /** The buttons that open the panels. */
   readonly children: ReactNode
 }
 
-/**
- * The bar at the bottom of the page: the playback controls, the step counter and the scrubber. The Messages drawer adds
- * a space-time diagram on the scrubber's axis.
- */
-export function Timeline({ lab, hidesDiagram, showsMessages, children }: TimelineProps) {
+/** The bar at the bottom of the page: the playback controls, the step counter, the level of detail and the scrubber. */
+export function Timeline({ lab, children }: TimelineProps) {
   const opened = useLoadedRun()
   const mode = useSteppingMode()
   const targetKeyStep = useTargetKeyStep()
+  const isStepOpen = useOpenedStep() !== undefined
   if (opened === undefined) return <section className={styles.timeline} aria-label="Timeline" />
-  const atStart = (targetKeyStep ?? opened.cursor) === getEarliestStepToRewindTo(opened, mode)
   return (
     <section
       className={styles.timeline}
@@ -70,41 +66,22 @@ export function Timeline({ lab, hidesDiagram, showsMessages, children }: Timelin
       data-steps={opened.length}
       data-pace={mode}
       data-branch={opened.branch}
-      data-drawer={showsMessages ? (hidesDiagram ? 'controls' : 'diagram') : undefined}
     >
       <PlaybackControls
-        atStart={atStart}
-        atLastStop={getNextStepForPlayback(opened) <= opened.cursor && !opened.isRecording}
+        atStart={!isStepOpen && (targetKeyStep ?? opened.cursor) === getEarliestStepToRewindTo(opened, mode)}
+        atLastStop={!isStepOpen && getNextStepForPlayback(opened) <= opened.cursor && !opened.isRecording}
       />
-      <div className={styles.count}>
+      <div className={styles.position}>
         <StepCounter opened={opened} />
+        <StepDetailSwitch className={styles.detail} place="footer" />
+      </div>
+      <div className={styles.history}>
         <BranchPicker />
         <UndoButton />
       </div>
       <RecordingProgress opened={opened} />
-      <TimelinePlot opened={opened} lab={lab} hidesDiagram={hidesDiagram || !showsMessages} />
+      <TimelinePlot opened={opened} lab={lab} />
       {children}
-      {showsMessages && (
-        <div className={styles.drawer}>
-          <h2>
-            Messages
-            <span className={styles.time} title="Simulated time">
-              t = {formatShortSimulatedTime(opened.frame.now_us)}
-            </span>
-          </h2>
-          <SteppingModeSwitch opened={opened} />
-          <PlaybackSpeedMenu />
-          <IconButton
-            className={picker.quiet}
-            label="Go to start"
-            shortcut="Home"
-            disabled={atStart}
-            onClick={usePlayer.getState().toStart}
-          >
-            <SkipBack size={14} />
-          </IconButton>
-        </div>
-      )}
     </section>
   )
 }

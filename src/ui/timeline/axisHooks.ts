@@ -69,24 +69,13 @@ function labelOf({ recording, protocol }: RecordedRun, { step, definition }: Key
  * space. It must match TimelineSlider.module.css.
  */
 const LABEL_FONT = '600 13px Inter, system-ui, sans-serif'
-/** The assumed size of the plot in pixels, until it has been measured. */
-export const DEFAULT_TIMELINE_PLOT_SIZE = { width: 1064, height: 176 }
+/** The assumed width of the plot in pixels, until it has been measured. */
+export const DEFAULT_TIMELINE_WIDTH = 1064
 
-/**
- * Returns the timeline's axis for a range of steps. It has space for one more step if messages are still in flight at
- * the end of the run.
- */
-export function useStepAxis(opened: LoadedRun, { first, last }: VisibleStepRange, width: number): StepAxis {
-  const { recording, isRecording, length } = opened
-  const openEnd = useMemo(
-    () => !isRecording && last === length && recording.inFlightAt(length).length > 0,
-    [recording, isRecording, length, last],
-  )
+/** Returns the timeline's axis for a range of steps. */
+export function useStepAxis({ recording }: LoadedRun, { first, last }: VisibleStepRange, width: number): StepAxis {
   const end = recording.timelinePositionOf(last)
-  return useMemo(
-    () => createStepAxis({ first, last }, width, openEnd, recording, end),
-    [first, last, width, openEnd, recording, end],
-  )
+  return useMemo(() => createStepAxis({ first, last }, width, recording, end), [first, last, width, recording, end])
 }
 
 /** Labels may extend a little beyond both ends of the track. */

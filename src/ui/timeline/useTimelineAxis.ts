@@ -1,34 +1,29 @@
 import { useMemo } from 'react'
 import { areEqualAsJson } from '../../engine/record/difference.ts'
 import { createAxisWithEvenKeyStepSpacing } from '../../scene/timeline/keyStepAxis.ts'
-import { MAX_VISIBLE_STEPS, type StepAxis, type VisibleStepRange } from '../../scene/timeline/stepAxis.ts'
-import { useSteppingMode } from '../../store/player/player.ts'
+import { MAX_VISIBLE_STEPS, type StepAxis } from '../../scene/timeline/stepAxis.ts'
+import { useModeOfTimeline } from '../../store/player/openedStep.ts'
 import { listStepsVisitedInKeyStepMode } from '../../store/player/stops.ts'
 import type { LoadedRun } from '../../store/session/openRun.ts'
 import { useStableValue } from '../hooks/useStableValue.ts'
 import { useStepAxis } from './axisHooks.ts'
 import { countStepsVisitedByPlayback, useVisibleStepRange } from './useVisibleStepRange.ts'
 
-/** In Key steps mode, a run with more steps than this has its diagram drawn only around the current step. */
-const MAX_DRAWN_STEPS = 400
-
 interface PlotAxis {
   readonly axis: StepAxis
-  /** The steps whose events and messages are drawn. */
-  readonly window: VisibleStepRange
   /** Whether the axis shows only a part of the run, and so needs an overview. */
   readonly isPartial: boolean
 }
 
 /**
- * Returns the timeline's axis. It shows the whole run, with evenly spaced key steps. In All messages mode, the
- * space-time diagram and a long run need evenly spaced steps instead, so the axis shows the steps around the cursor.
+ * Returns the timeline's axis. It shows the whole run, with evenly spaced key steps. In All messages mode, a long run
+ * needs evenly spaced steps instead, so the axis shows the steps around the cursor.
  */
-export function useTimelineAxis(opened: LoadedRun, width: number, dragging: boolean, hasDiagram: boolean): PlotAxis {
+export function useTimelineAxis(opened: LoadedRun, width: number, dragging: boolean): PlotAxis {
   const { recording, isRecording, cursor, length } = opened
-  const isKeyStepMode = useSteppingMode() === 'keySteps'
+  const isKeyStepMode = useModeOfTimeline() === 'keySteps'
   const isLong = countStepsVisitedByPlayback(recording) > MAX_VISIBLE_STEPS
-  const byKeySteps = !isRecording && (isKeyStepMode || !(hasDiagram || isLong))
+  const byKeySteps = !isRecording && (isKeyStepMode || !isLong)
   const nearCursor = useVisibleStepRange(opened, dragging)
   const evenAxis = useStepAxis(opened, nearCursor, width)
   const stops = byKeySteps ? listStepsVisitedInKeyStepMode(opened) : []
@@ -43,10 +38,5 @@ export function useTimelineAxis(opened: LoadedRun, width: number, dragging: bool
         : undefined,
     [stableStops, width, recording, isKeyStepMode],
   )
-  return useMemo(() => {
-    if (axis === undefined) return { axis: evenAxis, window: nearCursor, isPartial: isLong }
-    const fits = width / axis.spacing <= MAX_DRAWN_STEPS
-    const window = fits ? axis : { first: Math.max(axis.first, nearCursor.first), last: nearCursor.last }
-    return { axis, window, isPartial: false }
-  }, [axis, evenAxis, nearCursor, isLong, width])
+  return axis === undefined ? { axis: evenAxis, isPartial: isLong } : { axis, isPartial: false }
 }

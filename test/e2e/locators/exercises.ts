@@ -26,7 +26,6 @@ export const predict = {
   replay: button('Replay this step'),
   nextQuestion: button('Next question'),
   saveResults: button('Save results'),
-  eventTable: byRole('table', /^Events in steps/),
 }
 
 /**

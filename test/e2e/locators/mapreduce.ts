@@ -135,6 +135,7 @@ export const hdfs = {
   replicaReasons: (scope: Scope) => scope.locator('[data-replica-reason]'),
   selectionAction: (scope: Scope, name: string) =>
     scope.locator('[data-selection-actions]').getByRole('button', { name }),
+  buttonsOfFirstBlockOnW1: ['Read blk_1', 'Crash (w1)', 'More'],
   sentenceDuringWrite: /writes notes\.txt\. The namenode/,
   sentenceAfterAddingW7: /Datanode w7 stores no replica yet/,
   sentenceAfterCrashOfRack2: /You crashed rack r2\..*Re-replication made/,

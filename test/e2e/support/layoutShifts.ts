@@ -56,7 +56,8 @@ export async function findLayoutShifts({ steps, smallest }: { steps: number; sma
       found.set(name, found.has(name) ? undefined : boxOf(element))
     }
     for (const element of main.querySelectorAll<HTMLElement>(NAMED_ATTRIBUTES.map((key) => `[data-${key}]`).join())) {
-      if (!isVisible(element)) continue
+      // A Mesos offer is a message, so its bars travel.
+      if (!isVisible(element) || element.closest('[data-offer]')) continue
       const { dataset } = element
       const name = NAMED_ATTRIBUTES.flatMap((key) =>
         dataset[key] === undefined ? [] : [`${key} ${dataset[key]}`],

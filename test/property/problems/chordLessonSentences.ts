@@ -18,7 +18,7 @@ interface Result {
 
 export interface LessonMoment {
   scenario: {
-    config: { bits: number; firstFinger?: number; fingerRule?: string }
+    config: { bits: number; firstFinger?: number; fingerRule?: string; joinedNode?: number }
     actions: readonly { do: string; node?: unknown; via?: number; from?: number; key?: number }[]
   }
   start: Result
@@ -49,7 +49,8 @@ function listMeanings({ scenario, start, before, now, end }: LessonMoment): Reco
   const action = (verb: string) => scenario.actions.find((other) => other.do === verb)
   const does = (verb: string, from: number, key: number) =>
     scenario.actions.some((other) => other.do === verb && other.from === from && other.key === key)
-  const [joining, crashed] = [action('join')?.node as number, action('crash')?.node as number]
+  const joining = (action('join')?.node ?? scenario.config.joinedNode) as number
+  const crashed = action('crash')?.node as number
   const [request] = end.operations
   const actor = now.event?.node as number
   const keyOfRun = action('get')?.key as number
@@ -89,6 +90,53 @@ function listMeanings({ scenario, start, before, now, end }: LessonMoment): Reco
       nodes.filter((id) => !holders(key, start).includes(id)),
       nodes.slice(-1),
     )
+  const startOf = (node: number, i: number) => (node + 2 ** (i - firstFinger)) % size
+  const fingerOf = (node: number, i: number, at = now) => state(node, at).fingers[i - firstFinger]
+  const listStale = (at = now) =>
+    at.nodes.flatMap(({ id, fingers }) =>
+      fingers
+        .map((_, index) => ({ id, i: index + firstFinger }))
+        .filter(({ i }) => fingerOf(id, i, at) !== ownerOf(startOf(id, i))),
+    )
+  const isStale = (i: number, node: number) => listStale().some((other) => other.id === node && other.i === i)
+  const isNewRange: Meaning = (from, to) => to === joining && from !== to && ownerOf((from + 1) % size) === to
+  /** Accepts both "n + offset = start" and "(n + offset) mod size = start". */
+  const isSum = (node: number, i: number, [base, offset, ...rest]: number[]) =>
+    isSame(
+      [base, offset, ...rest],
+      [node, 2 ** (i - firstFinger), ...(base + offset < size ? [] : [size]), startOf(node, i)],
+    )
+  const isStaleExample: Meaning = (i, node, ...sum) => isStale(i, node) && isSum(node, i, sum)
+  const areStaleInRange: Meaning = (count, from, to) =>
+    isNewRange(from, to) &&
+    listStale().length === count &&
+    listStale().every(({ id, i }) => ownerOf(startOf(id, i)) === to)
+  const isOnlyStale: Meaning = (...numbers) => listStale().length === 1 && isStaleExample(...numbers)
+  const isNewFinger: Meaning = (i, ...rest) =>
+    isSum(joining, i, rest.slice(0, -1)) &&
+    fingerOf(joining, i) === rest.at(-1) &&
+    ownerOf(startOf(joining, i)) === rest.at(-1)
+  /** The numbers of the fingers that the acting node has repaired. */
+  const repaired = () =>
+    listStale(start)
+      .filter(({ id, i }) => id === actor && fingerOf(id, i) === joining)
+      .map(({ i }) => i)
+  const repairedStarts = () => repaired().map((i) => startOf(actor, i))
+  const ends = (list: number[]) => [list[0], list.at(-1)]
+  const isOneRepair: Meaning = (i, ...rest) =>
+    isSame(repaired(), [i]) && isSum(actor, i, rest.slice(0, -1)) && rest.at(-1) === joining
+  const isListedRepair: Meaning = (...numbers) => isSame(numbers, [...ends(repaired()), ...repairedStarts(), joining])
+  const second = end.operations[1]
+  const fork = () => request.path.find((_, i) => request.path[i + 1] !== second.path[i + 1]) as number
+  const isFaster: Meaning = (after, before) => after === second.hops && before === request.hops && after < before
+  const isShortcut: Meaning = (from, to, ...hops) =>
+    from === fork() && to === joining && second.path[second.path.indexOf(from) + 1] === to && isFaster(...hops)
+  /** The first two nodes with stale fingers have key steps of their own. */
+  const laterNodes = () =>
+    scenario.actions
+      .filter((other) => other.do === 'fixFingers')
+      .slice(3)
+      .map(({ node }) => node)
   return {
     'Key # is stored on node #': stores,
     'Consistent hashing stores each key on the first node at or after the key’s identifier, so key # is on node #':
@@ -158,9 +206,12 @@ function listMeanings({ scenario, start, before, now, end }: LessonMoment): Reco
       old,
     ) => now.event?.from === from && actor === to && state(to).predecessor === old,
     'How can node # find out about node #': (node, other) => other === joining && state(other).successor === node,
-    'Node # makes node # its predecessor': (node, other) => actor === node && state(node).predecessor === other,
+    'Node # makes node # its predecessor': (node, other) =>
+      (movedKeys().length === 0 ? actor : now.event?.from) === node && state(node).predecessor === other,
     'It sends keys @ to the new owner, node #': (...ids) =>
-      ids.at(-1) === joining && isSameSet(ids.slice(0, -1), movedKeys()),
+      ids.at(-1) === joining &&
+      actor === joining &&
+      isSameSet(ids.slice(0, -1), Object.keys(state(joining).keys).map(Number)),
     'It sends # keys to the new owner, node #': (count, node) => node === joining && count === movedKeys().length,
     'Node # runs stabilize() and makes node # its successor': (node, other) =>
       actor === node && state(node).successor === other,
@@ -170,6 +221,54 @@ function listMeanings({ scenario, start, before, now, end }: LessonMoment): Reco
       isSame([state(a).successor, state(b).successor, state(b).predecessor, state(c).predecessor], [b, c, a, b]),
     'The new node has taken over keys @': (...keys) => isSameSet(keys, movedKeys()),
     'The new node has taken over # keys': (count) => count === movedKeys().length,
+
+    'Node # joins: the fingers': (node) => node === joining,
+    'Node # has joined, but no finger points to it yet': (node) =>
+      node === joining && now.nodes.every(({ fingers }) => !fingers.includes(node)),
+    [`Finger i of node n should point to the first node at or after its start, (n + #${['ⁱ', 'ⁱ⁻¹'][firstFinger]}) mod #`]:
+      (base, modulus) => base === 2 && modulus === size,
+    'Which fingers should point to node #': (node) => node === joining,
+    '# finger is stale, because it starts in (#, #, the only range with a new owner': (count, ...range) =>
+      count === 1 && areStaleInRange(count, ...range),
+    '# fingers are stale, because they start in (#, #, the only range with a new owner': (count, ...range) =>
+      count > 1 && areStaleInRange(count, ...range),
+    'For example, finger # of node # starts at # + # = #': isStaleExample,
+    'For example, finger # of node # starts at (# + #) mod # = #': isStaleExample,
+    'Finger # of node # starts at # + # = #': isOnlyStale,
+    'Finger # of node # starts at (# + #) mod # = #': isOnlyStale,
+    'Node # still finds key #: correct successors decide the owner, and fingers only save hops': (node, key) =>
+      does('lookup', node, key) && now.operations[0].owner === ownerOf(key),
+    'It takes # hops': (hops) => hops === request.hops,
+    'But its finger # is stale, so it takes # hops': (i, hops) =>
+      isStale(i, request.path[0]) && isShortcut(request.path[0], joining, second.hops, hops),
+    'But finger # of node # is stale, so it takes # hops': (i, node, hops) =>
+      isStale(i, node) && isShortcut(node, joining, second.hops, hops),
+    'But node # has no fingers, so it takes # hops': (node, hops) =>
+      node === fork() && state(node).fingers.length === 0 && isFaster(second.hops, hops),
+    'Node # runs fix_fingers() and fills its empty table with the owner of each start': (node) =>
+      node === joining && fingers().length === bits && listStale().every(({ id }) => id !== node),
+    'Its finger # starts at # + # = # and points to node #': isNewFinger,
+    'Its finger # starts at (# + #) mod # = # and points to node #': isNewFinger,
+    'Node # runs fix_fingers()': (node) => node === actor,
+    'Its finger # starts at # + # = #, so it now points to node #': isOneRepair,
+    'Its finger # starts at (# + #) mod # = #, so it now points to node #': isOneRepair,
+    'Its fingers # and # start at @, so they now point to node #': isListedRepair,
+    'Its fingers # to # start at @, so they now point to node #': isListedRepair,
+    'Its fingers # to # start from # to #, so they now point to node #': (...numbers) =>
+      isSame(numbers, [...ends(repaired()), ...ends(repairedStarts()), joining]),
+    'That leaves # stale finger': (count) => count === 1 && listStale().length === 1,
+    'That leaves # stale fingers': (count) => count > 1 && listStale().length === count,
+    '# more nodes run fix_fingers()': (count) => count > 1 && count === laterNodes().length,
+    'Their # fingers that start in (#, # now point to node #': (count, from, to, node) =>
+      isNewRange(from, to) &&
+      listStale(start).filter(({ id, i }) => laterNodes().includes(id) && fingerOf(id, i) === node).length === count,
+    'Node # looks up key # again': (node, key) => second.path[0] === node && second.key === key && request.key === key,
+    'It can now jump to node #, so the lookup takes # hops instead of #': (...numbers) =>
+      isShortcut(second.path[0], ...numbers),
+    'Node # can now jump to node #, so the lookup takes # hops instead of #': isShortcut,
+    'Node # now has fingers, so the lookup takes # hops instead of #': (node, ...hops) =>
+      node === joining && node === fork() && isFaster(...hops),
+    'It takes # hops, as before': (hops) => hops === request.hops && hops === second.hops,
 
     'Successor lists repair the ring after node # crashes': (node) => node === crashed,
     'Each node keeps a successor list: the next k = # nodes on the ring': (k) =>

@@ -39,3 +39,18 @@ export function changesOfJoin(before: Ring, keys: number[], joining: number) {
     changedTables: before.nodes.filter((node) => fingersOf(before, node).join() !== fingersOf(after, node).join()),
   }
 }
+
+/** Whether any lookup takes more hops with the fingers from before `joined` joined the ring than with correct ones. */
+export function canRepairShortenLookup(ring: Ring, joined: number, mayJumpToKey: boolean): boolean {
+  const oldRing = { bits: ring.bits, nodes: ring.nodes.filter((node) => node !== joined) }
+  const countHops = (node: number, key: number, tables: Map<number, number[]>): number => {
+    if (ownerOf(ring, key) === node) return 0
+    const reachable = walk(ring, node, key).filter((id) => mayJumpToKey || id !== key)
+    const next = reachable.findLast((id) => tables.get(node)?.includes(id)) ?? ownerOf(ring, node + 1)
+    return 1 + countHops(next, key, tables)
+  }
+  const [stale, correct] = [oldRing, ring].map((one) => new Map(one.nodes.map((node) => [node, fingersOf(one, node)])))
+  return ring.nodes.some((node) =>
+    walk(ring, node, node).some((key) => countHops(node, key, stale) > countHops(node, key, correct)),
+  )
+}

@@ -45,6 +45,11 @@ function expectHeadlinesToMatchRun(document): void {
       'All done': tasks.length > 2 ? [tasks.length] : [],
     }[label]
     expect(listNumbers(claim), claim).toEqual(listNumbers(facts.join(' ')))
+    if (label === 'Offer 1') {
+      const registered = Object.keys(frame.state('master').frameworks)
+      expect(registered).toEqual([first[0].framework])
+      expect(claim).toContain(`${registered[0]} registers before ${last.framework}`)
+    }
     if (label === 'Sharing') expect(claim.includes('its own executor')).toBe(executors.length === 2)
   }
 }

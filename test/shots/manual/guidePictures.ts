@@ -107,7 +107,7 @@ export const GUIDE_PICTURES: readonly Picture[] = [
         target: inMain('[data-part="timeline"]'),
         side: 'above',
         legend:
-          'The **footer** has the **Next** button and the timeline of the run. **Messages** adds a space-time diagram, in which lines are nodes and arrows are messages. If many nodes take part, it shows only some of them.',
+          'The **footer** has the **Next** button and the timeline of the run. **Open step** goes through the messages of the current step. **Messages** shows the sequence diagram of the whole run.',
       },
     ],
   },

@@ -86,6 +86,13 @@ export const CHORD_READERS = {
     return own.find(({ index, after }) => index > start.index && after?.successor != null).time_us - start.time_us
   },
   fingers: ({ result }, id) => result.nodes.find((node) => node.id === Number(id)).fingers.length,
+  staleFingers(context) {
+    const members = membersOf(context)
+    const [ids, size] = [members.map(({ id }) => id), 2 ** context.config.bits]
+    return members.flatMap(({ id, fingers }) =>
+      fingers.filter((finger, i) => finger !== ownerOf(ids, (id + 2 ** i) % size)),
+    ).length
+  },
   lostKeys: (context) => countWhere(Object.keys(context.config.keys), (key) => holdersOf(context, key).length === 0),
   unavailableKeys: (context) =>
     countWhere(storedKeysOf(context), (key) =>

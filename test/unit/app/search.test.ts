@@ -31,6 +31,7 @@ describe('a fitting result is among the first three', () => {
     ['straggler', 'mapreduce-slow-worker'],
     ['slave', 'agent'],
     ['fingr table', 'chord-fingers-80'],
+    ['stale fingers after a join', 'chord-join-50-fingers'],
     ['finger table exercise', 'practice/chord-fingers'],
     ['how do I calculate dominant share', 'chapter-mesos/study/the-larger-share'],
     ['why are hdfs blocks so big', 'huge-blocks'],

@@ -32,8 +32,6 @@ const views: LabViews = {
   Parameters: nothing,
   panes: [],
   legend: [],
-  lanes: () => [],
-  laneState: () => 'member',
 }
 
 export function scenarioText(name: string): string {

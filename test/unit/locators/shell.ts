@@ -26,12 +26,10 @@ export const shell = {
 export const timeline = {
   region: byRole('region', 'Timeline'),
   scrubber: byRole<HTMLInputElement>('slider', 'Step'),
-  toStart: button('Go to start'),
   stepBack: button('Step back'),
   play: button('Play'),
   pause: button('Pause'),
   stepForward: button(/^(Next step|Step forward)$/),
   speedMenu: (speed: number) => button(`Speed ${speed}×`)(),
-  stepDetails: button('Details of this step'),
   branchMenu: (branch: number, count: number) => button(new RegExp(`^Run ${branch} of ${count}`))(),
 }

@@ -75,10 +75,6 @@ describe('the axis', () => {
   test('exists even for a recording without steps', () => {
     expect(createStepAxis({ first: 0, last: 0 }, 100).x(0)).toBe(0)
   })
-
-  test('leaves space for one more step if the run has not ended', () => {
-    expect(createStepAxis({ first: 0, last: 9 }, 100, true).x(9)).toBe(90)
-  })
 })
 
 test('between() returns the same items as a filter', async () => {

@@ -40,7 +40,7 @@ afterEach(() => {
 test.each([
   ['unfinished', ['Crash']],
   ['unlisted', ['Crash']],
-  ['complete', ['Crash', 'Read']],
+  ['complete', ['Read', 'Crash (Node datanode)']],
   ['departed', ['No actions are available now']],
 ])('a right click on the shape %s opens the items %j', (id, items) => {
   renderFigure()

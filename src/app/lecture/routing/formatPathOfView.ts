@@ -1,4 +1,5 @@
 import type { LectureKeyStep } from '../../../engine/lecture/lectureKeyStep.ts'
+import { getPositionWithStepClosed } from '../../../store/player/openedStep.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { getRunOfMainSession } from '../../../store/session/session.ts'
 import { mainView } from '../../../store/view.ts'
@@ -34,7 +35,10 @@ function isViewAsWritten(keyStep: LectureKeyStep | undefined): boolean {
   if (page?.kind === 'practice') return !keyStep?.at || page.rest.endsWith(`/${keyStep.at}`)
   const run = getRunOfMainSession()
   if (page !== undefined || run === undefined) return true
-  const shownStep = usePlayer.getState().targetKeyStep ?? run.cursor
+  const closed = getPositionWithStepClosed(run)
+  const shownStep = usePlayer.getState().targetKeyStep ?? closed.run.cursor
   const isAtKeyStep = shownStep === (findStepOfKeyStep(run, keyStep) ?? run.length)
-  return isRunFollowingLectureKeySteps(run) && isAtKeyStep && lens === undefined && logicalTime === undefined
+  return (
+    isRunFollowingLectureKeySteps(run, closed.mode) && isAtKeyStep && lens === undefined && logicalTime === undefined
+  )
 }

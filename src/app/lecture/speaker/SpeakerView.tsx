@@ -125,7 +125,7 @@ const SHORTCUT_HINTS = [
   { keys: ['ArrowLeft', 'ArrowRight'], words: 'Back, forward' },
   { keys: ['k'], words: 'Blank the screen' },
   { keys: ['r'], words: 'QR code' },
-  { keys: ['Shift+ArrowRight'], words: 'Next message (Main steps mode)' },
+  { keys: ['m'], words: 'Open step' },
   { keys: ['b'], words: 'Main steps / All messages' },
 ] as const
 

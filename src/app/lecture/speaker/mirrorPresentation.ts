@@ -1,4 +1,5 @@
-import { switchSteppingMode } from '../../../store/player/player.ts'
+import { closeOpenedStep, getOpenedStep, openStep } from '../../../store/player/openedStep.ts'
+import { jumpToStep, switchSteppingMode } from '../../../store/player/player.ts'
 import { mainView } from '../../../store/view.ts'
 import { useInkTools } from '../../ink/inkTools.ts'
 import { navigateToPath } from '../../routing/openPath.ts'
@@ -34,7 +35,14 @@ export function mirrorPresentation(windowId: string, isAhead: boolean): () => vo
     currentKey = key
     if (position === undefined) leaveLecture()
     else if (hasMoved) useLecture.setState({ id: position.id, screen: position.screen, isActive: true })
-    switchSteppingMode(shown.pace)
+    const openedAt = isAhead || hasMoved ? undefined : shown.cursorInOpenedStep
+    if (openedAt === undefined) {
+      closeOpenedStep()
+      switchSteppingMode(shown.pace)
+    } else {
+      if (getOpenedStep() === undefined) openStep()
+      jumpToStep(openedAt)
+    }
     mainView.setState(look)
     useQuestionStates.setState(shown.questions ?? {}, true)
     useInkTools.setState({ isBoardOpen: !isAhead && shown.isBoardOpen === true })

@@ -31,6 +31,8 @@ export interface PresentationState {
   /** Whether the blank board covers the screen. */
   readonly isBoardOpen?: boolean
   readonly pace: SteppingMode
+  /** The step on screen while a key step is opened. The link names that key step. */
+  readonly cursorInOpenedStep?: number | undefined
   readonly cursor: number
   /** The key steps of the run or of the lecture's stop. For a stop, `cursor` is an index into this list. */
   readonly keySteps: readonly SpeakerKeyStep[]

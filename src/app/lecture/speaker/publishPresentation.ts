@@ -12,7 +12,9 @@ import {
 } from '../../../store/player/keySteps.ts'
 import { lectureKeyStepsOf } from '../../../store/player/lectureKeySteps.ts'
 import { getNarratedRun } from '../../../store/player/narratedRun.ts'
+import { getOpenedStep, getPositionWithStepClosed, useOpenedStep } from '../../../store/player/openedStep.ts'
 import { usePlayer } from '../../../store/player/player.ts'
+import type { SteppingMode } from '../../../store/player/stops.ts'
 import { currentViewHeadline } from '../../../store/player/viewHeadline.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import { mainSession } from '../../../store/session/session.ts'
@@ -80,6 +82,7 @@ export function createPresentationPublisher(channel: SpeakerViewChannel): Presen
   const stores = [
     mainSession,
     usePlayer,
+    useOpenedStep,
     mainView,
     useLecture,
     useDialogs,
@@ -131,8 +134,9 @@ function runForwardedCommand(id: string): void {
 
 function getPresentationState(): PresentationState {
   const visible = isRunPageOpen() ? getVisibleRun() : undefined
-  const run = visible && getNarratedRun(visible, usePlayer.getState().targetStep)
-  const ahead = run && findPathOfNextKeyStep(run)
+  const narrated = visible && getNarratedRun(visible, usePlayer.getState().targetStep)
+  const { run, mode = usePlayer.getState().steppingMode } = (narrated && getPositionWithStepClosed(narrated)) ?? {}
+  const ahead = run && findPathOfNextKeyStep(run, mode)
   const { writeSentence } = run ? notationOf(run.protocol, run.scenario) : PLAIN_NOTATION
   const headline =
     run && (currentViewHeadline(run, mainView.getState()) ?? currentKeyStepHeadline(run) ?? currentStoryHeadline(run))
@@ -143,7 +147,8 @@ function getPresentationState(): PresentationState {
     isQrFullScreen: useDialogs.getState().open === 'qr',
     isBlank: useBlankScreen.getState().isBlank,
     isBoardOpen: useInkTools.getState().isBoardOpen,
-    pace: usePlayer.getState().steppingMode,
+    pace: mode,
+    cursorInOpenedStep: getOpenedStep() && narrated?.cursor,
     cursor: run?.cursor ?? 0,
     keySteps: run ? keyStepsOfRun(run) : [],
     claim: headline && writeSentence(headline),
@@ -178,7 +183,7 @@ function getPresentationState(): PresentationState {
   }
 }
 
-function findPathOfNextKeyStep(run: LoadedRun): string | undefined {
+function findPathOfNextKeyStep(run: LoadedRun, mode: SteppingMode): string | undefined {
   const next = keyStepsOfRun(run).find(({ step }) => step > run.cursor)
-  return next && formatLink({ ...run, cursor: next.step }, undefined, usePlayer.getState().steppingMode)
+  return next && formatLink({ ...run, cursor: next.step }, undefined, mode)
 }

@@ -78,6 +78,7 @@ function createOperationBeliefs({ unanswered = {} }: ChordState, self: DhtId): B
 }
 
 export const chordBeliefs: BeliefSource<ChordState, ChordConfig> = {
+  isReplaced: ({ allFingers = false }, { routing }) => allFingers && routing === 'finger',
   listBeliefs(state, address, config) {
     const self = address as DhtId
     const [predecessor, keys] = createPredecessorBeliefs(state, self, config) as [PointerBelief, PointerBelief]

@@ -4,9 +4,11 @@ import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { toScreenPoint } from '../../../scene/graphics/figureSpace.ts'
 import type { SceneInput } from '../../../scene/sceneInput.ts'
 import { useCamera } from '../../../store/cameraStore.ts'
+import { showLoadErrorNotice } from '../../../store/notices.ts'
 import { scenarioOfCurrentBranch } from '../../../store/session/openRun.ts'
 import { useSidebar } from '../../../store/sidebar.ts'
 import { useNodeOfCard } from '../../../ui/beliefs/beliefContext.ts'
+import { loadOnDemand } from '../../../ui/hooks/loadOnDemand.tsx'
 import { FigureSpaceContext } from '../../../ui/marks/FigureHtmlBox.tsx'
 import { useNotation } from '../../../ui/narration/useNotation.ts'
 import { PartitionOutlines } from '../../../ui/stage/overlays/PartitionOutlines.tsx'
@@ -28,6 +30,7 @@ import { ChordActionBar } from './ChordActionBar.tsx'
 import { ChordAside } from './ChordAside.tsx'
 import styles from './ChordStage.module.css'
 import { ChordTableView } from './ChordTableView.tsx'
+import { GestureHint } from './GestureHint.tsx'
 import { getChordNodeMenuItems } from './nodeMenuItems.ts'
 import { DraggedKeyRange, KeyHandle } from './ring/keyDrag.tsx'
 import { MachineKeyRangeArcs } from './ring/MachineKeyRangeArcs.tsx'
@@ -39,6 +42,9 @@ import { RingKeyboardHandles } from './ring/RingKeyboardHandles.tsx'
 import { useRingCamera } from './ring/useRingCamera.ts'
 import { useRingGestures } from './ring/useRingGestures.ts'
 import { useVisibleLookupPaths } from './useVisibleLookupPaths.ts'
+
+const { useValue: useFingerViews } = loadOnDemand(() => import('../fingers/fingerViews.ts'))
+const showLoadError = () => showLoadErrorNotice('the finger tables')
 
 /** The Chord stage: the ring with its finger table or node cards, the action bar and the chosen view. */
 export function ChordStage() {
@@ -62,12 +68,14 @@ function Stage({ opened }: { opened: ChordRun }) {
   const [pointed, setPointed] = useState<
     Pick<SceneInput, 'frame' | 'chosen'> & { range?: FingerIndexRange | undefined }
   >()
-  const { size, toggles, chosen } = stage
+  const { size, chosen } = stage
+  const usesFingers = config.routing === 'finger'
+  const fingerViews = useFingerViews(showLoadError, usesFingers)
   const pointedFingers = pointed?.frame === frame && pointed.chosen === chosen ? pointed.range : undefined
   const pointAtFingers = (range: FingerIndexRange | undefined) => setPointed(range && { frame, chosen, range })
   const { without, instead } = scenarioOfCurrentBranch(opened)
   const [isMutated, isMomentShown] = [(without ?? instead) !== undefined, moment?.isShown === true]
-  const scene = useScene(stage, buildChordScene, input, {
+  const scene = useScene(stage, fingerViews?.buildFingerScene ?? buildChordScene, input, {
     camera,
     hovered,
     pointedFingers,
@@ -90,7 +98,8 @@ function Stage({ opened }: { opened: ChordRun }) {
   )
 
   const shapes = isKeyDragged ? withoutStepMarks(scene.shapes, lookup?.from) : scene.shapes
-  const { space, ring, selected, isMovable, summaryWidth } = scene
+  const allFingers = scene.panel === 'allFingers' && fingerViews && <fingerViews.AllFingersPanel scene={scene} />
+  const { space, ring, toggles, selected, isMovable, summaryWidth } = scene
   const { viewport, newcomer } = shapes
   const { ids } = viewport.snapshot
   const corner = toScreenPoint(space, { x: ring.bounds.right, y: ring.bounds.bottom })
@@ -99,7 +108,11 @@ function Stage({ opened }: { opened: ChordRun }) {
     <StageFigure
       stage={{ ...stage, selected: frame.status(selected as DhtId) === undefined ? undefined : selected }}
       space={space}
-      views={['Ring', ['Key ranges', 'ownership'], ['Successors', 'pointers']]}
+      views={[
+        'Ring',
+        ['Key ranges', 'ownership'],
+        usesFingers ? ['All finger tables', 'allFingers'] : ['Successors', 'pointers'],
+      ]}
       figureClass={`${isMovable ? styles.movable : ''} ${viewport.box ? styles.zoomed : ''} ${hasFingerRuler(shapes.measurements) ? styles.jump : ''}`}
       subject={scene.subject}
       label={write(
@@ -147,18 +160,23 @@ function Stage({ opened }: { opened: ChordRun }) {
         </ClickableRing>
       }
       messages={shapes.messages}
+      isTableShown={toggles.table}
       tableView={
-        <ChordTableView frame={frame} focus={scene.stepFocus} ids={ids} config={config} selected={inspected} />
+        allFingers || (
+          <ChordTableView frame={frame} focus={scene.stepFocus} ids={ids} config={config} selected={inspected} />
+        )
       }
       actions={actions}
     >
       {ids.length === 0 && !frame.next && (
         <p className={styles.empty} style={{ left: centre.x, top: centre.y, width: 1.5 * ring.radius }}>
-          The ring is empty. Click it to add a node, or type a list of nodes in Settings.
+          The ring is empty.<GestureHint>Click it to add a node, or type a list of nodes in Settings.</GestureHint>
         </p>
       )}
       {size && <RingKeyboardHandles handles={keyboardHandles} />}
-      {size && (
+      {usesFingers && !fingerViews && <div aria-busy="true" />}
+      {size && !toggles.table && allFingers}
+      {size && scene.panel !== 'allFingers' && (
         <FigureSpaceContext value={scene.textSpace}>
           <ChordAside scene={scene} opened={opened} onPointAtFingers={pointAtFingers} />
         </FigureSpaceContext>

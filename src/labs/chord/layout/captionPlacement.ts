@@ -5,7 +5,7 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
   clamp,
-  distance,
+  distanceToRect,
   interpolatePoints,
   isRectClearOfObstacles,
   type PixelRect,
@@ -59,7 +59,7 @@ export interface RingCaption extends CaptionContent {
 }
 
 /** The shapes that captions must not cover. A line is given as closely spaced points. */
-interface CaptionObstacles {
+export interface CaptionObstacles {
   readonly rects: readonly PixelRect[]
   readonly lines: readonly (readonly Point[])[]
 }
@@ -139,11 +139,11 @@ function listCentersAround(
   })
 }
 
-function isOffRingAndInBounds({ centre, radius, bounds, lettered }: SizedRingLayout, rect: PixelRect): boolean {
+export function isOffRingAndInBounds({ centre, radius, bounds, lettered }: SizedRingLayout, rect: PixelRect): boolean {
   const { x, y, width, height } = rect
   if (bounds && !(isPointInBounds(bounds, rect) && isPointInBounds(bounds, { x: x + width, y: y + height })))
     return false
-  const nearest = distance(centre, { x: clamp(centre.x, x, x + width), y: clamp(centre.y, y, y + height) })
+  const nearest = distanceToRect(centre, rect)
   const farthest = Math.hypot(
     Math.max(centre.x - x, x + width - centre.x),
     Math.max(centre.y - y, y + height - centre.y),

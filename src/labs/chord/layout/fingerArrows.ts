@@ -34,6 +34,8 @@ export interface FingerArrow {
   readonly curve: BezierCurve
   /** Whether the current search has rejected the finger, because it points past the key. */
   readonly isPastKey?: boolean
+  /** Whether an earlier step has changed the finger, so that its arrow does not grow again. */
+  readonly isKept?: boolean
   /**
    * `old` marks an arrow that is disappearing: after this step, no finger points to its target. `faint` is a finger
    * that the current lookup does not use. `test` and `selected` match the highlighted row of the table. `wrong` leads

@@ -7,10 +7,20 @@ import type { ChordFrame } from '../typedRun.ts'
 import { type CaptionOptions, placeRingCaptions, type RingCaption, samplePointsOnCurve } from './captionPlacement.ts'
 import { placeKeyBesideNodes } from './keyShapes.ts'
 import { layOutLookupRoute } from './lookupRouteShapes.ts'
-import { labelHop, layOutRingCaptions, listNodeObstacles, MAX_CAPTIONS_OF_A_KIND } from './ringCaptions.ts'
+import {
+  labelHop,
+  layOutRingCaptions,
+  listCaptionObstacles,
+  listNodeObstacles,
+  MAX_CAPTIONS_OF_A_KIND,
+} from './ringCaptions.ts'
 import type { ChordRingShapes } from './ringShapes.ts'
 
 export const KEY_HANDLE_RADIUS = 19
+/** If the inside of the ring is full, the hint goes beside the key's label, at one of these distances from the key. */
+const HINT_GAPS_BEYOND_ARCS = [60, 76] as const
+/** Around a phone's small ring, a distant hint would reach the zoom buttons. */
+const MIN_RADIUS_FOR_DISTANT_HINT = 170
 export const GHOST_NODE_RADIUS = 18
 /** An arrow key moves an item by one identifier, or by this many pixels if one identifier is too small to see. */
 const MIN_STEP_px = 4
@@ -50,30 +60,30 @@ const captionBeside = (at: Point, radius: number, content: Pick<RingCaption, 'te
 
 /** Places one more caption where it covers none of the figure's marks. The result is empty if there is no such place. */
 function placeExtraCaption(shapes: ChordRingShapes, options: CaptionOptions): RingCaption[] {
-  const rects = [...listNodeObstacles(shapes), ...(shapes.captions ?? []).map(({ rect }) => padRect(rect, 2))]
-  const lines = [
-    ...[...shapes.pointers, ...(shapes.paths ?? [])].map(({ points }) => points),
-    ...[...shapes.route, ...shapes.fingers].map(({ curve }) => samplePointsOnCurve(curve)),
-  ]
-  return placeRingCaptions(shapes.viewport.layout, [options], { rects, lines })
+  const { rects, lines } = listCaptionObstacles(shapes)
+  const captions = (shapes.captions ?? []).map(({ rect }) => padRect(rect, 2))
+  return placeRingCaptions(shapes.viewport.layout, [options], { rects: [...rects, ...captions], lines })
 }
 
 /** Lays out the handle of a key. If the step marks that key already, the handle lies around that mark. */
-export function layOutKeyHandle(shapes: ChordRingShapes, key: DhtId, hasHint: boolean) {
+export function layOutKeyHandle(shapes: ChordRingShapes, key: DhtId, caption: 'hint' | 'name' | 'none') {
   const at = placeKeyBesideNodes(shapes.viewport.layout, shapes.nodes, key)
   const isNamed = shapes.keys.some((shape) => shape.key === key && shape.tone === 'target')
   const name = nameKey(key)
   const hint = { text: 'Drag it along the ring', heading: name.text, tone: 'key' } as const
-  const contents = isNamed
+  const hints = isNamed
     ? ['Drag the key along the ring', 'Drag the key'].map((text) => ({ text, tone: 'muted' }) as const)
-    : [hint, { ...name, heading: 'Drag' }, name]
-  const options = contents
+    : [hint, { ...name, heading: 'Drag' }]
+  const options = [...(caption === 'hint' ? hints : []), ...(isNamed ? [] : [name])]
     .flatMap((content) => captionBeside(at, KEY_HANDLE_RADIUS, content))
     // The arcs that measure distances fill the space outside the ring.
     .filter(({ isInward }) => isInward || !shapes.measurements)
     // A short caption outside the ring is closer to the key than a long one inside.
     .sort((a, b) => Number(a.isInward) - Number(b.isInward))
-  return { key, at, captions: hasHint ? placeExtraCaption(shapes, options) : [] }
+  if (caption === 'hint' && isNamed && shapes.viewport.layout.radius >= MIN_RADIUS_FOR_DISTANT_HINT)
+    for (const gap of HINT_GAPS_BEYOND_ARCS)
+      options.push({ text: 'Drag the key', tone: 'muted', anchors: [at], gap, isInward: false })
+  return { key, at, captions: caption === 'none' ? [] : placeExtraCaption(shapes, options) }
 }
 
 export type KeyHandleShape = ReturnType<typeof layOutKeyHandle>

@@ -10,6 +10,7 @@ import { countMonospaceCharsThatFit, truncateLabel } from '../../../scene/graphi
 import {
   type BezierCurve,
   distance,
+  distanceToRect,
   type PixelRect,
   type Point,
   pointOnCurve,
@@ -34,7 +35,7 @@ import {
 } from '../../../scene/graphics/ringGeometry.ts'
 import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import type { ForwardedRequestHop } from '../../dht/ring/requestRoute.ts'
-import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
+import { areRingNodesDrawnAsDots, MAX_ACTIVE_DOT_RADIUS } from '../../dht/ring/ringNodes.ts'
 import { hopCurveAcrossRing, RING_MESSAGE_CURVATURES, ringMessageCurve } from '../../dht/ring/ringPointers.ts'
 import { KEY_RANGE_BAND_WIDTH } from '../../dht/ring/ringSizes.ts'
 import { getChordQueryFromMessage } from '../model/getChordQueryFromMessage.ts'
@@ -162,17 +163,22 @@ const PATH_CLEARANCE = { size: 52, weight: ARROW_WEIGHT / 4 } as const
 /** The square that keeps the tip of a shaded sector visible. */
 const TIP_CLEARANCE = { size: 28, weight: 4 * ARROW_WEIGHT } as const
 
+/** On a crowded ring, a label may fit only near the center. These paths between neighbors reach that far. */
+const DEEP_CURVATURES = [1.6, 1.8, 2] as const
+
 /** With more messages in flight, those that the sentence does not mention are dots. */
 const MAX_LABELED_MESSAGES = 5
 
 /** Lays out the messages in flight, and places their labels where they cover nothing. */
 export function layOutChordMessages(
   { frame, layout, area, nodes, radiusOf, clip }: RingWithPositionedNodes,
+  names: readonly PixelRect[],
   arrows: readonly (readonly Point[])[],
   sector: 'none' | 'narrow' | 'wide',
 ): ChordMessageShape[] {
   const { centre } = layout
-  const maxWidth = MAX_CAPSULE_WIDTH[nodes.some((node) => node.hasLabelInside) ? 'betweenCircles' : 'betweenDots']
+  const hasCircles = nodes.some((node) => node.hasLabelInside || node.radius > MAX_ACTIVE_DOT_RADIUS)
+  const maxWidth = MAX_CAPSULE_WIDTH[hasCircles ? 'betweenCircles' : 'betweenDots']
   const labelWidth = maxWidth * (layout.unzoomedRadius ?? layout.radius) - MESSAGE_LABEL_DIMENSIONS.padding
   const maxLabelLength = Math.max(4, countMonospaceCharsThatFit(labelWidth, MESSAGE_LABEL_DIMENSIONS.fontSize))
   const arrowObstacles = arrows.flat().map((point) => ({ ...rectCenteredAt(point, 2), weight: ARROW_WEIGHT }))
@@ -196,6 +202,15 @@ export function layOutChordMessages(
     const fullLabel = write(formatChordMessageLabel(message))
     const label = fullLabel.length <= maxLabelLength ? fullLabel : write(formatShortChordMessageLabel(message))
     const keepsName = message.kind === 'query' && layout.radius >= MIN_RADIUS_FOR_NAMES
+    const shownLabel = keepsName ? label : truncateLabel(label, maxLabelLength)
+    const isClearOfNodes = ({ curve, rest }: MessagePositionOnPath) => {
+      const capsule = rectCenteredAt(
+        pointOnCurve(curve, rest),
+        messageLabelWidth(shownLabel),
+        MESSAGE_LABEL_DIMENSIONS.height,
+      )
+      return nodes.every(({ at, radius }) => distanceToRect(at, capsule) >= radius)
+    }
     const besidePath = ringPointAtId(layout, ringIdAtPoint(layout, pointOnCurve(curveAt(0), 0.5)))
     const clearances = [curveAt(RING_MESSAGE_CURVATURES[2]).to, besidePath].map((at) => ({
       ...rectCenteredAt(at, PATH_CLEARANCE.size),
@@ -204,7 +219,7 @@ export function layOutChordMessages(
     return {
       record,
       look,
-      label: keepsName ? label : truncateLabel(label, maxLabelLength),
+      label: shownLabel,
       mayOverlap: rank === 0,
       small: messages.length > MAX_LABELED_MESSAGES && rank > 0 && look.tone !== 'told' && look.tone !== 'lost',
       // A message to a node behind a pointer has to cross that pointer, so it passes over it like a bridge.
@@ -216,7 +231,11 @@ export function layOutChordMessages(
         const positions = [...candidatePositionsAlongPaths(isDot ? curves.slice(0, 1) : curves)]
         // A very wide label is allowed to hide its arrowhead. It fits in so few positions that keeping the arrowhead
         // visible could force the label onto a node.
-        return isDot || label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label)
+        if (isDot) return positions
+        const usual = label.length > maxLabelLength ? positions : withVisibleArrowhead(positions, label)
+        return usual.some(isClearOfNodes)
+          ? usual
+          : [...positions, ...candidatePositionsAlongPaths(DEEP_CURVATURES.map(curveAt))]
       },
     }
   })
@@ -229,6 +248,8 @@ export function layOutChordMessages(
   return placeMessages(routes, {
     obstacles: [
       ...nodes.map(squareAroundRingNode),
+      ...names,
+      ...nodes.flatMap(({ label }) => label ?? []),
       ...(sector === 'wide' ? [{ ...rectCenteredAt(centre, TIP_CLEARANCE.size), weight: TIP_CLEARANCE.weight }] : []),
       ...nodes
         .filter(({ hasLabelInside }) => hasLabelInside)

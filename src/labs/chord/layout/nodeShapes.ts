@@ -12,7 +12,14 @@ import {
 import { LabelPlacer } from '../../../scene/graphics/labelPlacer.ts'
 import { ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
 import { layOutRingNodeLabel, type RingNodeLabel } from '../../dht/ring/ringLabels.ts'
-import { areRingNodesDrawnAsDots, idFitsInsideNode, ringNodeRadius } from '../../dht/ring/ringNodes.ts'
+import {
+  ACTIVE_NODE_SCALE,
+  areRingNodesDrawnAsDots,
+  idFitsInsideNode,
+  MAX_ACTIVE_DOT_RADIUS,
+  maxRadiusBetweenNeighbors,
+  ringNodeRadius,
+} from '../../dht/ring/ringNodes.ts'
 import { findRingNodeIndex, type RingNodeStatus } from '../model/ringSnapshot.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import type { RingViewport } from './ringViewport.ts'
@@ -58,13 +65,14 @@ export function layOutRingNodes(
   onRoute: ReadonlySet<DhtId> = inFocus,
   fingers: readonly DhtId[] = [],
   hovered?: DhtId,
+  newcomer?: JoiningNodeShape,
 ): RingNodeShape[] {
   const count = snapshot.ids.length
   const dense = areRingNodesDrawnAsDots(count)
   const rank = (id: DhtId) => (id === selected || id === hovered ? 0 : inFocus.has(id) ? 1 : 2)
   const special = [selected, hovered, ...inFocus, ...onRoute, ...fingers].filter(isNotUndefined)
   const drawn = new Set(usesCanvas ? special : [...visible.map((i) => snapshot.ids[i] as DhtId), ...special])
-  const placer = new LabelPlacer()
+  const placer = new LabelPlacer(newcomer?.label && [newcomer.label])
   const shapes = sort(drawn, rank).flatMap((id): RingNodeShape[] => {
     const index = findRingNodeIndex(snapshot, id)
     if (index === undefined) return []
@@ -72,7 +80,8 @@ export function layOutRingNodes(
     const isEnlarged = active || id === selected
     const plain = ringNodeRadius(layout, snapshot.ids, index)
     const enlarged = enlargedRadius(plain, dense)
-    const radius = isEnlarged ? enlarged : plain
+    const maxRadius = dense ? enlarged : maxRadiusBetweenNeighbors(layout, snapshot.ids, index)
+    const radius = isEnlarged ? Math.max(plain, Math.min(enlarged, maxRadius)) : plain
     const hasLabelInside = idFitsInsideNode(layout, plain, count)
     const needsLabel = isEnlarged || id === hovered || (usesCanvas && onRoute.has(id))
     // The label has the same place when the node grows.
@@ -91,7 +100,9 @@ export function layOutRingNodes(
  * slightly. A node that is drawn as a small dot grows by half and has a minimum size, so that it is easy to find.
  */
 function enlargedRadius(radius: number, dense: boolean): number {
-  return !dense || radius > 9 ? radius * (21 / 18) : clamp(radius * 1.5, 6, 9)
+  return !dense || radius > MAX_ACTIVE_DOT_RADIUS
+    ? radius * ACTIVE_NODE_SCALE
+    : clamp(radius * 1.5, 6, MAX_ACTIVE_DOT_RADIUS)
 }
 
 /** A node that is about to join, drawn at its future position on the ring. */
@@ -112,7 +123,7 @@ export function layOutJoiningNode({ snapshot, layout }: RingViewport, id: DhtId)
  */
 export function layOutRingNodeLabels(
   { snapshot, layout, labeled }: RingViewport,
-  nodes: readonly RingNodeShape[],
+  nodes: readonly Pick<RingNodeShape, 'label'>[],
 ): RingNodeLabel[] {
   const placer = new LabelPlacer(nodes.flatMap(({ label }) => label ?? []))
   const dense = areRingNodesDrawnAsDots(snapshot.ids.length)

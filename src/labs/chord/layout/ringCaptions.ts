@@ -15,13 +15,14 @@ import {
   unitVectorTowardRingId,
 } from '../../../scene/graphics/ringGeometry.ts'
 import type { Tone } from '../../../scene/graphics/tones.ts'
+import { layOutTruePositionTicks } from '../../../scene/graphics/truePositionTicks.ts'
 import { areRingNodesDrawnAsDots } from '../../dht/ring/ringNodes.ts'
 import type { SizedRingLayout } from '../../dht/ring/ringSizes.ts'
 import { layOutRingTicks } from '../../dht/ring/ringTicks.ts'
 import type { ChordPointerName } from '../model/pointerChanges.ts'
 import { CHORD_POINTER_NAMES, type RecentPointerChanges } from '../model/pointerChanges.ts'
 import type { ShadedInterval } from '../model/stepInterval.ts'
-import type { CaptionOption, CaptionOptions } from './captionPlacement.ts'
+import type { CaptionObstacles, CaptionOption, CaptionOptions } from './captionPlacement.ts'
 import {
   placeRingCaptions,
   type RingCaption,
@@ -71,7 +72,7 @@ const projectOntoRing = (layout: RingLayout, at: Point) => ringPointAtId(layout,
 
 /** Labels the marks on the ring, the most important first. `runChanges` gets a note in the middle of the ring. */
 export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentPointerChanges): RingCaption[] {
-  const { viewport, keys, messages, interval, measurements, paths = [], replicas = [] } = shapes
+  const { viewport, keys, messages, interval, measurements } = shapes
   const { layout } = viewport
   const withLine = <Mark extends { readonly curve: BezierCurve }>(mark: Mark) => ({
     ...mark,
@@ -97,6 +98,7 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
   const captions = [
     ...pinned.map((marker) => labelMarker(marker, layout)),
     ...unmarkedKeys.filter(({ tone }) => tone === 'target').map((key) => labelTargetKey(key, layout)),
+    ...(measurements?.captions ?? []),
     sector ? labelInterval(sector, layout) : [],
     ...arcs.map(labelDistance),
     ...hops.map((hop) => labelHop(hop, route.length <= MAX_CAPTIONS_OF_A_KIND)),
@@ -115,15 +117,34 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
     // The nodes of a small ring show their identifiers, so only the origin needs a label.
     ...labelRingTicks(viewport, -1, (id) => hasScale || id === 0),
   ]
-  // On a small ring, the label of the reply in a kept sector fits only across its first edge.
-  const edges = sector ? [...(sector.isKept ? [] : [sector.from]), sector.to] : []
-  const lines = [
-    ...[...hops, ...fingers, ...arcs].map(({ line }) => line),
-    ...[...shapes.pointers, ...paths].map(({ points }) => points),
-    ...pinned.map(({ id, offset }) =>
-      samplePointsOnSegment(ringPointAtId(layout, id, offset), ringPointAtId(layout, id)),
+  return placeRingCaptions(
+    layout,
+    captions,
+    listCaptionObstacles(
+      shapes,
+      [...hops, ...fingers, ...arcs].map(({ line }) => line),
     ),
+  )
+}
+
+/**
+ * Returns all marks that a caption must not cover.
+ *
+ * @param curves the points along the hops, messages, fingers and arcs, if captions refer to these lines.
+ */
+export function listCaptionObstacles(shapes: ChordRingShapes, curves = sampleCurves(shapes)): CaptionObstacles {
+  const { viewport, nodes, keys, messages, fingers, interval, measurements, paths = [], replicas = [] } = shapes
+  const { layout } = viewport
+  // On a small ring, the label of the reply in a kept sector fits only across its first edge.
+  const edges = interval && interval.tone !== 'failed' ? [...(interval.isKept ? [] : [interval.from]), interval.to] : []
+  const lines = [
+    ...curves,
+    ...[...shapes.pointers, ...paths].map(({ points }) => points),
+    ...(measurements?.markers ?? [])
+      .filter(({ isPinned }) => isPinned)
+      .map(({ id, offset }) => samplePointsOnSegment(ringPointAtId(layout, id, offset), ringPointAtId(layout, id))),
     ...edges.map((id) => samplePointsOnSegment(layout.centre, ringPointAtId(layout, id))),
+    ...layOutTruePositionTicks(layout, nodes).map(({ ends }) => ends),
   ]
   const rects = [
     ...listNodeObstacles(shapes),
@@ -132,12 +153,15 @@ export function layOutRingCaptions(shapes: ChordRingShapes, runChanges?: RecentP
     // The caption of another finger must not seem to belong to the new one.
     ...fingers.flatMap(({ tone, curve }) => (tone === 'new' ? rectsAlongCurve(curve, 8) : [])),
     ...paths.map(({ numberAt }) => rectCenteredAt(numberAt, 22)),
-    ...replicas.map(({ at, key }) =>
-      rectCenteredAt(at, 2 * estimateTextWidth(`${layout.notation?.formatKey(key) ?? key}0`, 14), 16),
-    ),
+    ...replicas.map(({ rect }) => rect),
   ]
-  return placeRingCaptions(layout, captions, { rects, lines })
+  return { rects, lines }
 }
+
+const sampleCurves = ({ viewport, route, messages, fingers, measurements }: ChordRingShapes): Line[] => [
+  ...[...route, ...messages, ...fingers].map(({ curve }) => samplePointsOnCurve(curve)),
+  ...(measurements?.arcs ?? []).map((arc) => samplePointsOnArc(viewport.layout, arc)),
+]
 
 /** Returns the areas that the nodes and their labels cover. */
 export const listNodeObstacles = ({
@@ -147,7 +171,7 @@ export const listNodeObstacles = ({
 }: Pick<ChordRingShapes, 'nodes' | 'names' | 'newcomer'>) => [
   ...[...nodes, ...(newcomer ? [newcomer] : [])].map(squareAroundRingNode),
   ...names,
-  ...nodes.flatMap(({ label }) => label ?? []),
+  ...[...nodes, newcomer].flatMap((node) => node?.label ?? []),
 ]
 
 function samplePointsOnArc(layout: RingLayout, { from, to, offset }: MeasuringArc): Line {
@@ -221,7 +245,11 @@ function labelFinger(finger: FingerArrow & { line: Line }, layout: RingLayout): 
   const short = numbers ? labelArrow(numbers, tone, line, true) : []
   options.push(...short.map((option) => ({ ...option, heading: 'fingers' })), ...(finger.tone === 'faint' ? [] : short))
   // The most important arrow of a fan must not be the only one without a label, and the outside of the ring is free.
-  if (finger.tone === 'new') options.push({ text, tone, anchors: [ringPointAtId(layout, finger.to)], gap: 28 })
+  if (finger.tone === 'new')
+    options.push(
+      { text, tone, anchors: [ringPointAtId(layout, finger.to)], gap: 28 },
+      { text, tone, anchors: anchorsAlong(line), gap: 32, isInward: true },
+    )
   if (finger.isFirstSuccessor)
     options.push({ text, tone, anchors: [projectOntoRing(layout, pointOnCurve(finger.curve, 0.5))], gap: 14 })
   return options

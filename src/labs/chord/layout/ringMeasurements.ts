@@ -7,6 +7,7 @@ import { distanceFromRingToFigureEdge } from '../../dht/ring/ringPointers.ts'
 import type { FingerRow } from '../model/fingerRows.ts'
 import type { FingerHighlight, FingerTableModel } from '../model/fingerTable.ts'
 import { getDistanceOpacity, type LookupDistances } from '../model/lookupDistances.ts'
+import type { CaptionOptions } from './captionPlacement.ts'
 
 /** A clockwise arc outside the ring that measures a distance between two identifiers. */
 export interface MeasuringArc {
@@ -16,6 +17,8 @@ export interface MeasuringArc {
   readonly offset: number
   readonly tone: Tone
   readonly opacity: number
+  readonly width?: number
+  readonly isDashed?: boolean
   /** The distance that the arc's caption names. */
   readonly distance?: number
   /** The identifier at which the arc started one hop earlier. The arc shrinks from there. */
@@ -34,10 +37,18 @@ export interface IdentifierMarker {
   readonly isPinned: boolean
 }
 
-/** The measurements around the ring: either the distances of a lookup, or the starts of a node's fingers. */
+/** A short line across the ring or across an arc. */
+interface MeasuringTick extends Pick<IdentifierMarker, 'id' | 'offset' | 'tone'> {
+  readonly length: number
+}
+
+/** The measurements around the ring: the distances of a lookup, or the starts of fingers. */
 export interface RingMeasurements {
   readonly arcs: readonly MeasuringArc[]
   readonly markers: readonly IdentifierMarker[]
+  readonly ticks?: readonly MeasuringTick[]
+  /** The labels of the ticks. */
+  readonly captions?: readonly CaptionOptions[]
 }
 
 /** The distances of the arcs from the ring. Only the latest three hops get an arc. */
@@ -134,4 +145,4 @@ export function layOutFingerStarts(
 
 /** Whether the ruler shows a node's jumps. They are distances, so they have the color of a lookup's distances. */
 export const hasFingerRuler = (measurements: RingMeasurements | undefined): boolean =>
-  measurements?.arcs[0]?.tone === 'changed'
+  measurements?.arcs[0]?.tone === 'changed' && measurements.markers.length > 0

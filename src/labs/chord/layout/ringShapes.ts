@@ -127,7 +127,10 @@ export function layOutChordRing(
   const inFocus = new Set([...(focus.nodes as readonly DhtId[]), ...highlighted])
   const table = fingerOwner === undefined ? [] : (frame.state(fingerOwner)?.fingers ?? [])
   const onRoute = new Set(listMessageEndpoints([...route, ...visibleMessages(frame).map(({ record }) => record)]))
-  const nodes = layOutRingNodes(viewport, inFocus, selected, onRoute, table, hovered)
+  const joining = findNextJoiningNode(frame)
+  const newcomer = joining === undefined ? undefined : layOutJoiningNode(viewport, joining)
+  const nodes = layOutRingNodes(viewport, inFocus, selected, onRoute, table, hovered, newcomer)
+  const names = layOutRingNodeLabels(viewport, newcomer ? [...nodes, newcomer] : nodes)
   const clip = (curve: BezierCurve) => (viewport.box === undefined ? curve : clipCurve(curve, viewport.box))
   const ring = { ...viewport, frame, focus, nodes, radiusOf: createRingNodeRadiusGetter(nodes), clip }
   const previous = route.findLast(({ to }) => to === fingerOwner)?.from as DhtId | undefined
@@ -140,7 +143,6 @@ export function layOutChordRing(
     ...stale,
     ...(listOwner === undefined ? [] : layOutSuccessorListArrows(ring, listOwner)),
   ]
-  const newcomer = findNextJoiningNode(frame)
   // A lost message draws its own path.
   const delivered = route.filter(({ from, to }) => !frame.lostNow.some((lost) => lost.from === from && lost.to === to))
   const hops = layOutCompletedHopArrows(ring, delivered, isUserRequest)
@@ -156,6 +158,7 @@ export function layOutChordRing(
       : []
   const messages = layOutChordMessages(
     ring,
+    names,
     [
       ...edges.map((id) => samplePointsOnSegment(viewport.layout.centre, ringPointAtId(viewport.layout, id))),
       ...[...otherFingers, ...hops].map(({ curve }) => samplePointsOnCurve(curve)),
@@ -169,8 +172,8 @@ export function layOutChordRing(
   return {
     viewport,
     nodes,
-    names: layOutRingNodeLabels(viewport, nodes),
-    newcomer: newcomer === undefined ? undefined : layOutJoiningNode(viewport, newcomer),
+    names,
+    newcomer,
     arcs: toggles.ownership && !viewport.usesCanvas ? layOutKeyRangeArcs(viewport, selected) : [],
     keys: toggles.keys ? layOutRingKeys(ring, interval) : [],
     keyTransfer: toggles.keys ? findKeyTransfer(frame) : undefined,

@@ -39,8 +39,8 @@ export interface ChordStageContent {
    * With `beliefs`, the card outside the figure replaces the panel, and the ring keeps the panel's margins.
    */
   readonly aside: 'cards' | 'panel' | 'reserved' | 'beliefs' | 'none'
-  /** Whether the panel shows the successor lists of several nodes. */
-  readonly hasLists?: boolean
+  /** The kind of panel. The successor lists need more height than the others, and all finger tables more width. */
+  readonly panel?: string | undefined
   /** At the end of a run, captions must stay clear of the summary card. */
   readonly isAtEnd?: boolean
 }
@@ -56,7 +56,8 @@ const MIN_BOX_FOR_CARDS = { width: 760, full: 490, short: 350, compact: 250 } as
  * A panel narrower than `complete` omits the last column of a finger table.
  * In a box narrower than `minBox`, it goes below the ring.
  */
-const PANEL_WIDTH = { min: 280, complete: 340, max: 488, share: 0.42, minBox: 620 } as const
+export const PANEL_WIDTH = { min: 280, complete: 340, max: 488, share: 0.42, minBox: 620 } as const
+const ALL_FINGERS_WIDTH = { share: 0.5, max: 680 } as const
 /** Cards and successor lists have more rows than a finger table, which wraps if its identifiers are long. */
 const HEIGHT_BELOW_RING = { oneLine: 88, rows: 106, wrapped: 140, maxBitsInOneLine: 10 } as const
 /** The space around the ring: for pointers only, for arcs, for node labels, and for replicas or machine letters. */
@@ -119,17 +120,16 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
   const inset = clamp(unused / 2, 0, unused >= SUMMARY_WIDTH.min ? unused - SUMMARY_WIDTH.min : Math.max(0, unused))
   const x = hasCardsOnLeft ? Math.min(bounds.left + width / 2 + shift, nextToCards) + inset : bounds.left + width / 2
   if (hasCardsOnLeft) bounds.left += inset
-  const spread = lettered ? undefined : spreadCloseRingNodes(content.nodes ?? [], 2 ** bits)
-  const ring = {
+  const toScale = {
     centre: { x, y: height / 2 },
     radius,
     size: 2 ** bits,
     sizes: getRingMarkSizes(space),
     bounds,
     lettered,
-    spread,
     ...(notation && { notation }),
   }
+  const ring = spreadCloseRingNodes(toScale, content.nodes ?? [])
 
   const spare = bounds.right - MARGIN.wide - (x + radius + beside)
   const hasSummary = aside?.cardSize === 'full' && !hasLabels && Math.round(spare) >= SUMMARY_WIDTH.min
@@ -141,7 +141,7 @@ export function layOutChordStage(box: Size, textScale: number, content: ChordSta
 
 function layOutAside(
   { width, height, zoom }: FigureSpace,
-  { aside, config, hasLists, isAtEnd }: ChordStageContent,
+  { aside, config, panel, isAtEnd }: ChordStageContent,
 ): RingAsideLayout | undefined {
   if (aside !== 'panel' && (aside !== 'cards' || height < MIN_BOX_FOR_CARDS.compact)) return undefined
   // The margins do not grow with the text, because the labels beside the ring need that space.
@@ -151,7 +151,7 @@ function layOutAside(
   const minHeight = MIN_NARROW_BOX.height[wraps ? 'wrapped' : isAtEnd && aside === 'panel' ? 'panelAtEnd' : aside]
   const isCrowded = aside === 'panel' ? width < PANEL_WIDTH.minBox : isNarrowBox({ width })
   if (isCrowded && height >= minHeight) {
-    const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : aside === 'cards' || hasLists ? 'rows' : 'oneLine']
+    const below = HEIGHT_BELOW_RING[wraps ? 'wrapped' : aside === 'cards' || panel === 'lists' ? 'rows' : 'oneLine']
     const x = aside === 'cards' ? MARGIN.narrowText : margin
     const rect = { x, y: height - below, width: width - 2 * x, height: below }
     return { ...rect, isBelowRing: true, cardSize: 'compact' }
@@ -162,7 +162,10 @@ function layOutAside(
   // Beside a sidebar, the panel gives up its spare width before the ring shrinks.
   const besideFullRing = width - margin - MARGIN.narrow - height - 2 * (OUTSIDE_RING.beside - OUTSIDE_RING.labels)
   const wanted = Math.min(PANEL_WIDTH.share * width, Math.max(PANEL_WIDTH.complete, besideFullRing))
-  const panelWidth = clamp(wanted, PANEL_WIDTH.min, PANEL_WIDTH.max)
+  const panelWidth =
+    panel === 'allFingers'
+      ? Math.min(ALL_FINGERS_WIDTH.share * width, ALL_FINGERS_WIDTH.max)
+      : clamp(wanted, PANEL_WIDTH.min, PANEL_WIDTH.max)
   const asideWidth = aside === 'panel' ? panelWidth : CARD_WIDTH[cardSize]
   const x = aside === 'panel' ? width - margin - asideWidth : margin
   const y = cardSize === 'full' ? 32 : 6

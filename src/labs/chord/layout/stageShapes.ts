@@ -1,5 +1,4 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
-import { idsOfItems } from '../../../engine/text/collections.ts'
 import { analyzeChordRing } from '../../../protocols/chord/checks/ringSurvey.ts'
 import type { ChordConfig } from '../../../protocols/chord/config.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
@@ -154,11 +153,10 @@ export function buildChordStageShapes(viewport: RingViewport, inputs: ChordStage
         : message,
     ),
     replicaScale: toggles.stores && !inputs.isTight ? 1.25 : 1,
-    replicas:
-      toggles.keys && (replicas > 1 || toggles.stores)
-        ? layOutKeysBesideNodes(frame, focus, layout, idsOfItems(shapes.nodes), toggles.stores)
-        : [],
+    replicas: [],
   }
+  if (toggles.keys && (replicas > 1 || toggles.stores))
+    shapes = { ...shapes, replicas: layOutKeysBesideNodes(frame, focus, shapes, toggles.stores) }
   const isNamedByMark = (id: DhtId) =>
     id === interval?.to ||
     shapes.fingers.some(({ to, tone }) => to === id && (shown.lists || LIT_FINGER_TONES.includes(tone)))
@@ -259,7 +257,13 @@ function layOutArrivedMessage(
   return [{ name: `arrived ${from} ${to}`, curve, hop: undefined, isScallop: false, isCramped: false, label }]
 }
 
-function isSpaceAroundRingFree({ viewport, nodes, pointers, paths = [], replicas = [] }: ChordRingShapes): boolean {
+export function isSpaceAroundRingFree({
+  viewport,
+  nodes,
+  pointers,
+  paths = [],
+  replicas = [],
+}: ChordRingShapes): boolean {
   return (
     viewport.layout.radius >= MIN_RADIUS_FOR_MEASUREMENTS &&
     !areRingNodesDrawnAsDots(viewport.snapshot.ids.length) &&

@@ -9,8 +9,8 @@ import type { CategoryStyle } from '../../../scene/graphics/categoryStyle.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
 import type { RingLayout } from '../../../scene/graphics/ringGeometry.ts'
 import { ringAngleAtId, ringPointAtAngle, ringPointAtId } from '../../../scene/graphics/ringGeometry.ts'
+import { spreadAroundCircle } from '../../../scene/graphics/ringSpread.ts'
 import { RING_MACHINE_LABEL_SPACING } from '../../dht/ring/ringSizes.ts'
-import { spreadAroundCircle } from '../../dht/ring/spreadCloseRingNodes.ts'
 
 /** A physical machine in a ring with virtual nodes. */
 export interface PhysicalMachineOnRing {
@@ -59,7 +59,7 @@ export function layOutMachineLabels(ids: readonly DhtId[], machines: ReadonlyMap
   const lettered = ids.filter((id) => machines.has(id))
   const angles = spreadAroundCircle(
     lettered.map((id) => ringAngleAtId(layout, id)),
-    LETTER_SPACING / (layout.radius + RING_MACHINE_LABEL_SPACING.outside),
+    () => LETTER_SPACING / (layout.radius + RING_MACHINE_LABEL_SPACING.outside),
     2 * Math.PI,
   )
   return lettered.map((id, i) => {

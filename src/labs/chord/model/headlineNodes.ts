@@ -1,8 +1,9 @@
 import type { StateFieldChange } from '../../../engine/record/step.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
+import { isKeyHandover } from '../../../narration/chord/keyHandover.ts'
 import type { DhtId } from '../../../protocols/dht/identifiers.ts'
 import { type DisplayedStepDetails, getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import type { SceneKeyStep } from '../../../scene/sceneInput.ts'
+import type { SceneInput, SceneKeyStep } from '../../../scene/sceneInput.ts'
 import type { ChordFrame } from '../typedRun.ts'
 import { CHORD_POINTER_NAMES, type ChordPointerName } from './pointerChanges.ts'
 
@@ -42,4 +43,21 @@ export function getStepDetailsWithHeadline(frame: ChordFrame, headlines?: Writte
     return before !== after && named.includes(node) ? [{ node, field, before, after }] : []
   })
   return { ...step, lastStep: undefined, changes, nodes: distinctItems(named) }
+}
+
+/** A key step at the arrival of keys also shows the change that has sent them, unless an earlier key step has shown it. */
+export function addStartOfHandover(
+  details: DisplayedStepDetails,
+  { frame, recording, keySteps = [] }: Pick<SceneInput, 'frame' | 'recording' | 'keySteps'>,
+): DisplayedStepDetails {
+  const { last } = frame
+  const previous = keySteps[keySteps.findIndex(({ step }) => step === frame.cursor) - 1]
+  if (!previous || !last?.causedBy || previous.step >= last.causedBy || !isKeyHandover(last)) return details
+  const start = getDisplayedStepDetails(recording.frame(last.causedBy))
+  return {
+    ...details,
+    lastStep: start.lastStep,
+    changes: [...start.changes, ...details.changes],
+    nodes: distinctItems([...start.nodes, ...details.nodes]),
+  }
 }

@@ -14,6 +14,8 @@ export interface LookupDistances {
   readonly nodes: readonly { readonly id: DhtId; readonly distance: number }[]
   /** For a finished lookup, the number of timeouts before each hop. The list is empty if there were none. */
   readonly timeouts?: readonly number[]
+  /** Present if the request overrides the scenario's routing. */
+  readonly routing?: ChordQuery['routing']
 }
 
 /** Before the first step of a run, returns the lookup, read or write that the run begins with. */
@@ -28,7 +30,7 @@ export function findLookupDistances(frame: ChordFrame, idSpaceSize: number): Loo
   const facts = (step?.facts ?? []) as readonly ChordFact[]
   const choice = facts.findLast((fact) => fact.kind === 'hopChosen' || fact.kind === 'hopSuggested')
   const opening = findOpeningRequest(frame)
-  const query = opening
+  const query: Pick<ChordQuery, 'do' | 'key' | 'path' | 'routing'> | undefined = opening
     ? { ...opening, path: [opening.from] }
     : (choice?.query ?? getChordQueryFromMessage(step?.input))
   if (query === undefined || query.do === 'finger' || query.do === 'join') return undefined
@@ -38,7 +40,7 @@ export function findLookupDistances(frame: ChordFrame, idSpaceSize: number): Loo
     // The owner lies past the key, so its clockwise distance is almost a full turn and says nothing about progress.
     if (distance < (nodes.at(-1)?.distance ?? idSpaceSize)) nodes.push({ id, distance })
   }
-  return { key: query.key, nodes }
+  return { key: query.key, nodes, routing: query.routing }
 }
 
 /**

@@ -47,6 +47,7 @@ export function listChordToggles({ routing, successors }: Pick<ChordConfig, 'rou
     ...(routing === 'finger'
       ? [
           toggle('fingers', 'Finger table', true),
+          toggle('allFingers', 'All finger tables', false),
           toggle('starts', 'Finger starts', true),
           toggle('fingerIntervals', 'Finger intervals', false),
           toggle('staleFingers', 'Stale fingers', false),

@@ -1,12 +1,10 @@
-import { Fragment, type ReactElement, type ReactNode } from 'react'
-import { createArray } from '../../../engine/text/collections.ts'
+import type { ReactElement, ReactNode } from 'react'
 import type { ChordExercise } from '../../../problems/chord/chordExercise.ts'
 import { chipStyleOfExerciseNode } from '../../../problems/chord/solutionFigure.ts'
 import type {
   ChordExerciseSolution,
   ChordLookupAnswer,
   ChordSolutionNodeRow,
-  ExerciseFingerTableEntry,
 } from '../../../problems/chord/solveExercise.ts'
 import { formatEligibleFingerInterval } from '../../../protocols/chord/node/routing.ts'
 import { type DhtNotation, formatKeyId, formatNodeId, writeInNotation } from '../../../protocols/dht/notation.ts'
@@ -14,6 +12,7 @@ import { ExerciseSection } from '../../../ui/exercise/ExerciseSection.tsx'
 import { NodeChip } from '../../../ui/narration/NodeChip.tsx'
 import { Table } from '../../../ui/table/Table.tsx'
 import type { WorkedTablesProps } from '../../lab.ts'
+import { AllFingerTables } from '../fingers/AllFingerTables.tsx'
 import styles from './RingTables.module.css'
 
 export function WorkedRingTables({ tables: solution }: WorkedTablesProps<ChordExerciseSolution>): ReactElement {
@@ -30,7 +29,6 @@ export function WorkedRingTables({ tables: solution }: WorkedTablesProps<ChordEx
 function ExerciseFingerTables({ solution }: { solution: ChordExerciseSolution }) {
   const { exercise, rows, answer } = solution
   const { notation } = exercise
-  const numbers = createArray(exercise.bits, (i) => i + exercise.firstFinger)
   const hops = answer.kind === 'lookup' ? answer.hops : []
   return (
     <ExerciseSection
@@ -42,106 +40,34 @@ function ExerciseFingerTables({ solution }: { solution: ChordExerciseSolution })
       }
       explanation={explainTables(solution)}
     >
-      <Table
-        className={styles.tables}
-        data-key-object
-        head={
-          <>
-            <tr>
-              <th scope="col" rowSpan={2}>
-                Node
-              </th>
-              {numbers.map((number) => (
-                <th key={number} scope="colgroup" colSpan={2} className={styles.first}>
-                  Finger {number}
-                </th>
-              ))}
-              {/* In an exercise about a failure, nodes also store replicas, but this column lists only owned keys. */}
-              <th scope="col" rowSpan={2} className={styles.first} data-detail="column">
-                {answer.kind === 'fail' ? 'Keys owned' : 'Keys stored'}
-              </th>
-            </tr>
-            <tr className={styles.subheadings} data-detail="column">
-              {numbers.map((number) => (
-                <Fragment key={number}>
-                  <th scope="col" className={styles.first}>
-                    start
-                  </th>
-                  <th scope="col">node</th>
-                </Fragment>
-              ))}
-            </tr>
-          </>
-        }
-      >
-        {rows.map((row) => {
-          const tone = chipStyleOfExerciseNode(solution, row.id)
-          const followed = hops.find(({ from }) => from === row.id)?.fingerIndex
-          const isInvolved =
-            tone === 'joining' || followed !== undefined || row.fingers.some(({ old }) => old !== undefined)
-          return (
-            <tr
-              key={row.id}
-              className={tone === 'joining' ? styles.joining : undefined}
-              data-table-of={row.id}
-              data-detail={isInvolved ? undefined : 'row'}
-            >
-              <th scope="row">
-                <NodeChip address={formatNodeId(row.id, notation)} tone={tone} />
-              </th>
-              {row.fingers.map((finger, i) => (
-                <Fragment key={i}>
-                  <td className={`${styles.first} ${styles.start}`}>
-                    <span data-detail="column">{finger.start}</span>
-                  </td>
-                  <td className={styles.entry}>
-                    <FingerEntry finger={finger} isFollowed={i === followed} notation={notation} />
-                  </td>
-                </Fragment>
-              ))}
-              <td className={styles.first} data-detail="column">
-                <OwnedKeys row={row} notation={notation} movedKeys={answer.kind === 'lookup' ? [] : answer.movedKeys} />
-              </td>
-            </tr>
-          )
-        })}
-      </Table>
+      <AllFingerTables
+        columns="starts"
+        bits={exercise.bits}
+        firstFinger={exercise.firstFinger}
+        formatNode={(id) => formatNodeId(id, notation)}
+        // In an exercise about a failure, nodes also store replicas, but this column lists only owned keys.
+        keysTitle={answer.kind === 'fail' ? 'Keys owned' : 'Keys stored'}
+        rows={rows.map((row) => ({
+          ...row,
+          tone: chipStyleOfExerciseNode(solution, row.id),
+          followed: hops.find(({ from }) => from === row.id)?.fingerIndex,
+          keys: (
+            <OwnedKeys row={row} notation={notation} movedKeys={answer.kind === 'lookup' ? [] : answer.movedKeys} />
+          ),
+        }))}
+      />
     </ExerciseSection>
   )
 }
 
-interface InNotation {
+interface OwnedKeysProps {
+  readonly row: ChordSolutionNodeRow
+  readonly movedKeys: readonly number[]
   readonly notation: DhtNotation | undefined
 }
 
-function FingerEntry({
-  finger,
-  isFollowed,
-  notation,
-}: InNotation & { finger: ExerciseFingerTableEntry; isFollowed: boolean }) {
-  const [node, old] = [finger.node, finger.old].map((id) => (id === undefined ? id : formatNodeId(id, notation)))
-  if (isFollowed)
-    return (
-      <span className={styles.followed}>
-        {node}
-        <span className="visually-hidden">, followed by the lookup</span>
-      </span>
-    )
-  if (old === undefined) return <>{node}</>
-  return (
-    <span className={styles.changed} data-changed-finger>
-      <s>{old}</s> <span aria-hidden="true">→</span>
-      <span className="visually-hidden">changes to</span> <b>{node}</b>
-    </span>
-  )
-}
-
-function OwnedKeys({
-  row: { keys },
-  movedKeys,
-  notation,
-}: InNotation & { row: ChordSolutionNodeRow; movedKeys: readonly number[] }) {
-  if (keys.length === 0) return <span className={styles.start}>none</span>
+function OwnedKeys({ row: { keys }, movedKeys, notation }: OwnedKeysProps) {
+  if (keys.length === 0) return <span className={styles.none}>none</span>
   return (
     <span className={styles.keys}>
       {keys.map((key) => (

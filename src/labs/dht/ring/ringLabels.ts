@@ -9,7 +9,7 @@ import { RING_MACHINE_LABEL_SPACING } from './ringSizes.ts'
 /** The space between a label and its node, and between two labels. */
 const LABEL_GAP = 6
 
-const measureLabel = ({ sizes, notation }: SizedRingLayout, id: number): Size => ({
+export const measureRingNodeLabel = ({ sizes, notation }: SizedRingLayout, id: number): Size => ({
   width: estimateTextWidth(notation?.formatNode(id) ?? String(id), sizes.nodeLabel),
   height: sizes.nodeLabel + 2,
 })
@@ -22,7 +22,7 @@ export interface RingNodeLabel extends PixelRect {
 /** Lays out the label of a node of radius `r`: outside the ring, and far enough that it does not touch the node. */
 export function layOutRingNodeLabel(layout: SizedRingLayout, id: number, r: number): RingNodeLabel {
   const { x, y } = unitVectorTowardRingId(layout, id)
-  const { width, height } = measureLabel(layout, id)
+  const { width, height } = measureRingNodeLabel(layout, id)
   const reach = (Math.abs(x) * width + Math.abs(y) * height) / 2
   const offset = (layout.lettered ? RING_MACHINE_LABEL_SPACING.space : r) + LABEL_GAP + reach
   return { id, ...rectCenteredAt(ringPointAtId(layout, id, Math.max(30, offset)), width + LABEL_GAP, height) }
@@ -52,7 +52,7 @@ export function selectNodesToLabelOnRing(
   // Drop the last label if it overlaps the first label at the top of the ring.
   const [first] = sorted
   if (first !== undefined && last !== undefined && last !== first) {
-    if (clockwiseAngle(layout, last, first) * radius < measureLabel(layout, last).width + LABEL_GAP)
+    if (clockwiseAngle(layout, last, first) * radius < measureRingNodeLabel(layout, last).width + LABEL_GAP)
       kept[sorted.lastIndexOf(last)] = 0
   }
   return (index) => kept[index] === 1
@@ -63,6 +63,6 @@ export function selectNodesToLabelOnRing(
  */
 function labelArcLength(layout: SizedRingLayout, id: number): number {
   const { x, y } = unitVectorTowardRingId(layout, id)
-  const { width, height } = measureLabel(layout, id)
+  const { width, height } = measureRingNodeLabel(layout, id)
   return Math.min((width + LABEL_GAP) / Math.abs(y), (height + 2) / Math.abs(x))
 }

@@ -51,6 +51,8 @@ export function successorPointerPoints(
 
 /** On a ring with a smaller radius, the successor arrows are lower in proportion. */
 const RADIUS_FOR_FULL_HEIGHT = 220
+/** Between close nodes, a lower arc would be hardly longer than its arrowhead. */
+const MIN_ARC_HEIGHT = 14
 
 /** A successor arrow is drawn as a smooth line through these positions along its arc, from 0 (start) to 1 (end). */
 const SAMPLE_POSITIONS = range(41).map((i) => i / 40)
@@ -76,11 +78,10 @@ function successorArrowGeometry(
   const space = Math.min(...[0.2, 0.4, 0.6, 0.8, 1].map(spaceAt))
   const flatness = clamp(Math.max(span / (Math.PI / 8) - 3.6, 2.5 - space / rTo), 0, 1)
   const slant = Math.PI * Math.min(isNested ? 0.5 : 0.35, 0.46 - (0.18 - 0.11 * flatness) * reach)
-  const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2)
-  const meet = onCircle(layout, rTo + 6, slant)
-  const leaveAngle = Math.min(leave.angle, span / 3)
-  const start = ringAngleAtId(layout, from) + leaveAngle
-  const sweep = span - leaveAngle - Math.min(meet.angle, span / 3)
+  const leave = onCircle(layout, rFrom + 1, Math.PI * 0.2, span / 3)
+  const meet = onCircle(layout, rTo + 6, slant, span / 3)
+  const start = ringAngleAtId(layout, from) + leave.angle
+  const sweep = span - leave.angle - meet.angle
   const endsAt = (t: number) => (1 - t) * leave.offset + t * meet.offset
   // If part of the arc would leave the figure, lower the whole arc. Lowering only that part would make the arc
   // lopsided.
@@ -90,7 +91,8 @@ function successorArrowGeometry(
       const space = Math.max(0, distanceFromRingToFigureEdge(layout, start + sweep * t) - endsAt(t))
       return shape < 0.5 ? min : Math.min(min, endsAt(t) + space / shape)
     },
-    Math.max(rFrom, rTo) + (6 + 30 * reach) * Math.min(1, layout.radius / RADIUS_FOR_FULL_HEIGHT),
+    Math.max(rFrom, rTo) +
+      Math.max(isNested ? 0 : MIN_ARC_HEIGHT, (6 + 30 * reach) * Math.min(1, layout.radius / RADIUS_FOR_FULL_HEIGHT)),
   )
   // The steep ends of the arc did not limit its height, so they may still reach the edge.
   const offsetAt = (t: number) =>
@@ -143,11 +145,15 @@ function arcShape(t: number): number {
 
 /**
  * Returns the radial and angular offset of a point that is `r` from a node, at the angle `slant` from the
- * outward direction.
+ * outward direction. A point beyond `maxAngle` moves outward around the node, so that the node does not hide it.
  */
-function onCircle(layout: RingLayout, r: number, slant: number): { offset: number; angle: number } {
-  return { offset: r * Math.cos(slant), angle: (r * Math.sin(slant)) / layout.radius }
+function onCircle(layout: RingLayout, r: number, slant: number, maxAngle = Math.PI): { offset: number; angle: number } {
+  const along = Math.min(r * Math.sin(slant), maxAngle * layout.radius)
+  return { offset: Math.sqrt(r ** 2 - along ** 2), angle: along / layout.radius }
 }
+
+/** Between close nodes, the control point of a predecessor pointer lies at least this far beyond their circles. */
+const MIN_PREDECESSOR_BULGE = 26
 
 /** Returns the curve of a predecessor pointer, which runs inside the ring and is nearly straight. */
 export function predecessorArrowCurve(
@@ -157,7 +163,9 @@ export function predecessorArrowCurve(
   rFrom: number,
   rTo: number,
 ): BezierCurve {
-  return curveBetween(layout, from, to, rFrom + 2, rTo + 6, 0.22)
+  const isClose = distance(ringPointAtId(layout, from), ringPointAtId(layout, to)) < 2 * (rFrom + rTo)
+  const depth = Math.max(0.22, isClose ? (rTo + MIN_PREDECESSOR_BULGE) / layout.radius : 0)
+  return curveBetween(layout, from, to, rFrom + 2, rTo + 6, depth)
 }
 
 /**

@@ -11,6 +11,8 @@ export interface SizedRingLayout extends RingLayout {
   readonly sizes: ReturnType<typeof getRingMarkSizes>
   /** Whether each node is a dot with the letter of its physical machine between the dot and its identifier. */
   readonly lettered?: boolean
+  /** The node with the longest label. Without it, any identifier must fit into a node. */
+  readonly largestNodeId?: number
   /** Absent if nodes and keys are plain numbers. */
   readonly notation?: Notation
 }

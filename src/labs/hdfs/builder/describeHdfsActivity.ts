@@ -1,7 +1,7 @@
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Sentence } from '../../../engine/record/stepNote.ts'
 import { namesOfItems } from '../../../engine/text/collections.ts'
-import { nodeAsSentenceSubject } from '../../../narration/hdfs/nodePhrases.ts'
+import { clientAsSentenceSubject } from '../../../narration/hdfs/nodePhrases.ts'
 import { type HdfsFrame, isHdfsNodeLive } from '../../../narration/hdfs/story/hdfsRun.ts'
 import { changedValueInSentence, nodeInSentence, say, wrongValueInSentence } from '../../../narration/sentence.ts'
 import { liveDatanodesOfBlock } from '../../../protocols/hdfs/namenode/blockMetadata.ts'
@@ -62,7 +62,7 @@ const describeRequest: ActivityDescriber = (frame) => {
   )
   if (operation === undefined) return undefined
   const request = operation.description as MapReduceOperation
-  const user = nodeAsSentenceSubject(operation.node)
+  const user = clientAsSentenceSubject(operation.node, frame)
   const { writes, reads } = frame.state(operation.node) as HdfsClientState
   switch (request.do) {
     case 'write': {

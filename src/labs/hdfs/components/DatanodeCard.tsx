@@ -22,7 +22,7 @@ const RECEDED_FRAME = { fillOpacity: 0.45, stroke: 'var(--line)' }
 
 /** A datanode with the blocks on its disk, above a few words about its part in the current event. */
 export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: HdfsRacksScene }) {
-  const { viewModel, name, x, y, width, height, density, disk, daemons, blockShapes, free } = mark
+  const { viewModel, name, x, y, width, height, density, disk, daemons, blockShapes, hidden, free } = mark
   const { shadedBlocks, toggles, roles } = drawing
   const { blocks, used } = viewModel
   const box = { x, y, width, height }
@@ -74,6 +74,7 @@ export function DatanodeCard({ mark, drawing }: { mark: DatanodeShape; drawing: 
           />
         </g>
       ))}
+      {hidden && <BoxText box={hidden.box} size={13} text={`+${hidden.count}`} />}
       {blockShapes === undefined && disk.height >= 14 && (
         <BoxText box={disk} size={13} text={[formatCountWithSeparators(blocks.length, 'block'), `${blocks.length}`]} />
       )}

@@ -4,6 +4,7 @@ import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
 import { paintLine, paintShape, type Tone } from '../../../scene/graphics/tones.ts'
 import { BoxText, LabeledBox } from '../../../ui/marks/LabeledBox.tsx'
+import { MIN_HEIGHT_FOR_BLOCK_NUMBER } from '../layout/diskGrid.ts'
 import { colorOfBlock } from '../model/blockColor.ts'
 import { type DiskBlockViewModel, shortenBlockId } from '../model/hdfsViewModel.ts'
 import { PALE_BLOCK_PAINT } from './paint.ts'
@@ -64,7 +65,7 @@ export function HdfsBlockIcon(props: HdfsBlockIconProps) {
         strokeWidth={look === 'coming' ? 2 : 1.25}
         d={`M${x} ${y}h${width - cut}l${cut} ${cut}v${height - cut}h${-width}z`}
       />
-      {height >= 15 && (
+      {height >= MIN_HEIGHT_FOR_BLOCK_NUMBER && (
         <BoxText
           box={upper}
           width={width - 2}

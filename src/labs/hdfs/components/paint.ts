@@ -9,12 +9,12 @@ import styles from './figure.module.css'
  * @param isOff whether the machine has only lost power, so that its disk is intact.
  */
 export function describeNodeCard(
-  { viewModel: { up, active }, chosen }: HdfsRacksScene,
+  { viewModel: { up }, activeCards, chosen }: HdfsRacksScene,
   node: Address,
   { host = node, isOff = false } = {},
 ) {
   return {
-    status: up.has(host) ? (active.has(node) ? 'active' : 'plain') : 'failed',
+    status: up.has(host) ? (activeCards.has(node) ? 'active' : 'plain') : 'failed',
     frame: isOff ? { fill: 'var(--page)' } : undefined,
     className: up.has(host) || isOff ? '' : styles.crashed,
     isSelected: node === chosen,

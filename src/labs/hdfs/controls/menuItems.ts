@@ -12,7 +12,7 @@ import { getRunOfMainSession, mainSession } from '../../../store/session/session
 import type { MenuItem } from '../../../ui/menus/ContextMenu.tsx'
 import { asPrimaryItem, createActionMenuItem } from '../../../ui/stage/nodeMenu.ts'
 import { buildMapReduceNodeMenu } from '../../mapreduce/controls/nodeActions.ts'
-import type { HdfsViewModel, RackViewModel } from '../model/hdfsViewModel.ts'
+import type { HdfsBlockViewModel, HdfsViewModel, RackViewModel } from '../model/hdfsViewModel.ts'
 import { idOfRack } from '../model/rackId.ts'
 
 /** In a task that allows one crash, a second crash replaces the first, so that the student can simply try again. */
@@ -87,20 +87,27 @@ export function buildHdfsMenu(
     return [{ ...crash, ...wordingOfCrash(show), ...refusal }]
   }
   const block = findById(blocks, id)
-  if (!block?.bytes || !viewModel.up.has(MAPREDUCE_CLIENT)) return []
-  const { file, index, bytes: length } = block
+  return block ? buildBlockMenu(block, viewModel) : []
+}
+
+/** A block that cannot be read keeps its button, so that the crash of its datanode is not the first action. */
+function buildBlockMenu(block: HdfsBlockViewModel, { blocks, up }: HdfsViewModel): MenuItem[] {
+  const { id, file, index, bytes: length } = block
   const position = blocks.indexOf(block)
   const offset = sum(blocks.slice(position - index, position), ({ bytes }) => bytes)
   const request = { client: MAPREDUCE_CLIENT, file }
+  const read = asPrimaryItem(
+    createActionMenuItem(`Read ${id}`, `The client reads this block of ${file}`, {
+      do: 'read',
+      ...request,
+      offset,
+      length,
+    }),
+  )
+  if (!up.has(MAPREDUCE_CLIENT)) return [{ ...read, disabled: true, hint: 'The client has crashed' }]
+  if (!length) return [{ ...read, disabled: true, hint: `The writer of ${file} has not finished` }]
   return [
-    asPrimaryItem(
-      createActionMenuItem(`Read ${id}`, `The client reads this block of ${file}`, {
-        do: 'read',
-        ...request,
-        offset,
-        length,
-      }),
-    ),
+    read,
     createActionMenuItem(`Delete ${file}`, 'Removes the file name now. Garbage collection deletes the blocks later.', {
       do: 'delete',
       ...request,

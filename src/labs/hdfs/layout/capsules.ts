@@ -3,6 +3,7 @@ import type { Frame } from '../../../engine/record/frame.ts'
 import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protocols/mapreduce/state.ts'
+import { isNarrowBox } from '../../../scene/graphics/figureSpace.ts'
 import { countMonospaceCharsThatFit } from '../../../scene/graphics/fitText.ts'
 import {
   candidatePositionsAlongPaths,
@@ -46,7 +47,9 @@ export function layOutHdfsMessages(
     const [from, to] = findDrawnEndsOfMessage(record, clientHost)
     if (!layout.hasClient && [from, to].includes(MAPREDUCE_CLIENT)) return []
     // In a pipeline, a block has the same label as on a disk. The client's card shows its size.
-    const label = message.kind === 'write' ? message.block : mapReduceMessageLabel(message)
+    const fullLabel = message.kind === 'write' ? message.block : mapReduceMessageLabel(message)
+    // On a phone, a longer label would push an acknowledgment off its hop.
+    const label = message.kind === 'stored' && message.failed === null && isNarrowBox(size) ? 'ack' : fullLabel
     const isData = 'data' in message && message.data !== null
     const isAmongTopCards = from !== to && !cards.some(({ name }) => name === from || name === to)
     const ownHops = hops.filter((hop) => hop.from === from && hop.to === to)
@@ -60,7 +63,7 @@ export function layOutHdfsMessages(
         for (const height of ARC_HEIGHTS)
           yield* candidatePositionsAlongPaths([routeThroughCorridor(layout, from, to, height, pull)])
     }
-    // The arrival of an acknowledgment is a routine step, but its journey is part of the pipeline's story.
+    // In a job, the arrival of an acknowledgment is a routine step, but its journey is part of the pipeline's story.
     const isNewAck = message.kind === 'stored' && look.sentNow && look.tone !== 'lost'
     // The namenode repairs several blocks at once, but only the current block is emphasized.
     const isOtherRepair =

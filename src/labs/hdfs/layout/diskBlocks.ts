@@ -1,11 +1,16 @@
-import { greatest, max, range } from 'd3-array'
-import { inclusiveIntegerRange } from '../../../engine/text/collections.ts'
+import { max, range, sort } from 'd3-array'
+import type { BlockId } from '../../../protocols/hdfs/state.ts'
 import { CARD_DENSITIES, type CardDensity, layOutCard } from '../../../scene/graphics/cardLayout.ts'
-import { columnOfRect, rowOfRect } from '../../../scene/graphics/evenDivision.ts'
 import { clamp, type PixelRect } from '../../../scene/graphics/geometry.ts'
 import { listFileStrips } from '../model/fileStrips.ts'
-import type { DatanodeViewModel, DiskBlockViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
+import {
+  type DatanodeViewModel,
+  type DiskBlockViewModel,
+  type HdfsViewModel,
+  shortenBlockId,
+} from '../model/hdfsViewModel.ts'
 import { MAX_ALIGNED_BLOCKS, type ReservedBlockPositions } from '../model/reservedSlots.ts'
+import { BLOCK_LABEL_SIZE, chooseDiskGrid, createDensestDiskGrid, measureSlotWidth } from './diskGrid.ts'
 import type { DatanodeCardPosition, HdfsLayout } from './hdfsLayout.ts'
 
 /** The positions of the elements on a datanode's card. */
@@ -46,25 +51,24 @@ function layOutDatanodeCard(card: PixelRect, showsDaemons: boolean): DatanodeCar
 /** A datanode's card with the blocks on its disk. */
 export interface DatanodeShape extends DatanodeCardPosition, DatanodeCardLayout {
   readonly viewModel: DatanodeViewModel
-  /** Undefined if there are too many blocks to draw. */
+  /** Each has space for its block's number. Undefined if the disk is too small to show any block. */
   readonly blockShapes: readonly (PixelRect & DiskBlockViewModel)[] | undefined
+  /** The last slot of a crowded disk counts the blocks that have no slot. */
+  readonly hidden?: { readonly box: PixelRect; readonly count: number } | undefined
   /** The empty slots. On a disk of known size, they are its free space. */
   readonly free: readonly PixelRect[]
 }
 
 /** A disk that holds more blocks than this is drawn without its free space. */
 const MAX_DRAWN_CAPACITY = 30
-const MAX_BLOCK_HEIGHT = 66
-const MIN_BLOCK_SIDE = 5
-/** The grid is chosen so that the blocks come closest to a box for the label "blk_1". */
-const LABEL_SIZE = { width: 35, height: 18 } as const
 
-/** Lays out all disks with one grid, in which the blocks of the fullest disk fit. */
+/** Lays out all disks with one grid. If a disk has more blocks than slots, `shadedBlocks` are the first to get one. */
 export function layOutDatanodes(
   { cards }: HdfsLayout,
   hdfs: HdfsViewModel,
   toggles: Readonly<Record<'disks' | 'daemons', boolean>>,
   { disks, appendedBlocks }: ReservedBlockPositions,
+  shadedBlocks: ReadonlySet<BlockId> = new Set(),
 ): DatanodeShape[] {
   const { datanodes, blockBytes } = hdfs
   // A block that has not arrived yet gets its size from another replica, or else from its file.
@@ -76,32 +80,24 @@ export function layOutDatanodes(
     toggles.disks && disk !== undefined && disk / blockBytes <= MAX_DRAWN_CAPACITY
       ? Math.floor(disk / blockBytes)
       : undefined
-  const lastSlot = max(disks.values(), (slots) => max(slots.values())) ?? 0
+  const usedSlots = 1 + (max(disks.values(), (slots) => max(slots.values())) ?? 0)
   const capacity = max(datanodes, capacityOf)
-  const slotCount = Math.max(appendedBlocks.size > 0 || capacity ? 2 : 3, lastSlot + 1, capacity ?? 0)
+  const slotCount = Math.max(appendedBlocks.size > 0 || capacity ? 2 : 3, usedSlots, capacity ?? 0)
   const area = cards[0] && layOutDatanodeCard(cards[0], toggles.daemons).disk
   if (area === undefined) return []
-  const grids = inclusiveIntegerRange(1, Math.min(slotCount, 24)).map((columns) => {
-    const rows = Math.ceil(slotCount / columns)
-    const gap = Math.min(5, area.height / rows / 7, area.width / columns / 12)
-    const { width, height } = rowOfRect(columnOfRect(area, columns, gap, 0), rows, gap, 0)
-    return { columns, rows, gap, width, height: Math.min(height, MAX_BLOCK_HEIGHT) }
-  })
-  // Among the grids that fit a label, a full grid of square blocks wins. Appended records need wide blocks instead, and
-  // a few blocks form a stack, in which the replicas of a block line up across the racks.
-  const grid = greatest(grids, ({ columns, rows, width, height }) => {
-    const evenness =
-      appendedBlocks.size > 0 || slotCount <= MAX_ALIGNED_BLOCKS
-        ? 0
-        : Math.min(width / height, height / width) - (columns * rows) / slotCount
-    return Math.min(1, width / LABEL_SIZE.width, height / LABEL_SIZE.height) + evenness / 100
-  })
+  const digits = max(disks.values(), (slots) => max(slots.keys(), (id) => shortenBlockId(id).length)) ?? 1
+  const numberWidth = measureSlotWidth('0'.repeat(digits))
+  // Appended records need wide blocks, and a few blocks form a stack, in which the replicas line up across the racks.
+  const prefersSquares = appendedBlocks.size === 0 && slotCount > MAX_ALIGNED_BLOCKS
+  // The free space gives way to the numbers of the blocks.
+  const fullGrid = chooseDiskGrid(area, slotCount, numberWidth, prefersSquares)
+  const fixedGrid = fullGrid ?? chooseDiskGrid(area, usedSlots, numberWidth, prefersSquares)
+  const grid = fixedGrid ?? createDensestDiskGrid(area, Math.max(numberWidth, measureSlotWidth(`+${usedSlots}`)))
   return datanodes.map((viewModel, i): DatanodeShape => {
     const card = cards[i] as DatanodeCardPosition
     const shape = { ...card, ...layOutDatanodeCard(card, toggles.daemons), viewModel }
-    if (grid === undefined || Math.min(grid.width, grid.height) < MIN_BLOCK_SIDE)
-      return { ...shape, blockShapes: undefined, free: [] }
-    const { columns, gap, width, height } = grid
+    if (grid === undefined) return { ...shape, blockShapes: undefined, free: [] }
+    const { columns, rows, gap, width, height } = grid
     const boxAt = (slot: number): PixelRect => ({
       x: shape.disk.x + (slot % columns) * (width + gap),
       y: shape.disk.y + Math.floor(slot / columns) * (height + gap),
@@ -111,17 +107,30 @@ export function layOutDatanodes(
     // A short block is drawn to scale. It loses width while its label fits, and then height.
     const sizeOf = ({ id, bytes = expectedBytes.get(id) ?? blockBytes }: DiskBlockViewModel) => {
       const scaled = appendedBlocks.has(id) ? width : (width * bytes) / blockBytes
-      const drawn = clamp(scaled, Math.min(width, LABEL_SIZE.width + 4), width)
-      return { width: drawn, height: clamp((height * scaled) / drawn, Math.min(height, LABEL_SIZE.height), height) }
+      const drawn = clamp(scaled, Math.min(width, Math.max(BLOCK_LABEL_SIZE.width + 4, numberWidth)), width)
+      const minHeight = Math.min(height, BLOCK_LABEL_SIZE.height)
+      return { width: drawn, height: clamp((height * scaled) / drawn, minHeight, height) }
     }
-    const slots = viewModel.blocks.map(({ id }, k) => disks.get(viewModel.name)?.get(id) ?? k)
-    const taken = new Set(slots)
+    const shown = chooseShownBlocks(viewModel.blocks, columns * rows, shadedBlocks)
+    const hiddenCount = viewModel.blocks.length - shown.length
+    const slots = shown.map(({ id }, k) => (fixedGrid && disks.get(viewModel.name)?.get(id)) ?? k)
+    const drawnSlots = fullGrid ? (capacityOf(viewModel) ?? (slotCount > MAX_DRAWN_CAPACITY ? 0 : slotCount)) : 0
     return {
       ...shape,
-      blockShapes: viewModel.blocks.map((block, k) => ({ ...block, ...boxAt(slots[k] as number), ...sizeOf(block) })),
-      free: range(capacityOf(viewModel) ?? (slotCount > MAX_DRAWN_CAPACITY ? 0 : slotCount)).flatMap((slot) =>
-        taken.has(slot) ? [] : boxAt(slot),
-      ),
+      blockShapes: shown.map((block, k) => ({ ...block, ...boxAt(slots[k] as number), ...sizeOf(block) })),
+      hidden: hiddenCount > 0 ? { box: boxAt(shown.length), count: hiddenCount } : undefined,
+      free: range(drawnSlots).flatMap((slot) => (slots.includes(slot) ? [] : boxAt(slot))),
     }
   })
+}
+
+/** Returns the blocks that get a slot, in their order on the disk. A crowded disk keeps one slot for a count. */
+function chooseShownBlocks(
+  blocks: readonly DiskBlockViewModel[],
+  slotCount: number,
+  shadedBlocks: ReadonlySet<BlockId>,
+): readonly DiskBlockViewModel[] {
+  if (blocks.length <= slotCount) return blocks
+  const shown = new Set(sort(blocks, ({ id }) => Number(!shadedBlocks.has(id))).slice(0, slotCount - 1))
+  return blocks.filter((block) => shown.has(block))
 }

@@ -8,6 +8,7 @@ import { MAPREDUCE_CLIENT, type MapReduceState, NAMENODE } from '../../../protoc
 import { type BezierCurve, pointOnCurve, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../scene/graphics/messagePlacement.ts'
 import { findInRecentSteps } from '../../mapreduce/recordingScans.ts'
+import { findActiveCards } from '../model/activeCards.ts'
 import { type BlockTransfer, findBlockTransfers, findDrawnEndsOfMessage } from '../model/blockTransfers.ts'
 import { explainDatanodeRoles, findPermanentlyFailedNodes } from '../model/datanodeNotes.ts'
 import type { DatanodeViewModel, HdfsViewModel } from '../model/hdfsViewModel.ts'
@@ -132,6 +133,9 @@ export function layOutHdfsFigureAtStep(
   // During a transfer, the slow links are only the hops that change racks.
   const uplinks = toggles.uplinks ? [...listHopsBetweenRacks(viewModel, hops), ...linkRackSwitches(rackParts)] : []
   const inFlightEnds = frame.inFlight.map((record) => findDrawnEndsOfMessage(record, clientHost))
+  // On these hops, an acknowledgment or a read request travels against the direction of the data.
+  const answeredHops = hops.filter((hop) => inFlightEnds.some(([from, to]) => from === hop.to && to === hop.from))
+  const carriesReadRequest = (hop: HopShape) => hop.transfer.kind === 'read' && answeredHops.includes(hop)
   const isAcknowledging = hops[0]?.ack !== undefined
   const transferName = isAcknowledging ? 'acknowledgment' : TRANSFER_NAMES[hops[0]?.transfer.kind ?? 'write']
   // Packets have numbers of their own, and an acknowledgment would pass the numbers in reverse order.
@@ -151,7 +155,9 @@ export function layOutHdfsFigureAtStep(
       {
         text: toggles.packets ? `packets of ${block}` : transferName,
         tone: isAcknowledging ? 'message' : 'key',
-        routes: hops.flatMap(({ route, status }) => (status === 'failed' || uplinks.includes(route) ? [] : route)),
+        routes: hops.flatMap((hop) =>
+          hop.status === 'failed' || uplinks.includes(hop.route) || carriesReadRequest(hop) ? [] : hop.route,
+        ),
       },
       {
         text: 'same machine',
@@ -192,17 +198,17 @@ export function layOutHdfsFigureAtStep(
     toggles,
     shadedBlocks,
     clientHost,
+    activeCards: findActiveCards(frame, viewModel.active, clientHost),
     isWriteRefused: facts.some(({ kind }) => kind === 'writeRefused' || kind === 'appendToLeasedFile'),
     appendedBlocks: reserved.appendedBlocks,
     client: layOutClientCard(layout, viewModel, reserved, currentFile || undefined),
     failedDisks: toggles.diskFailure ? findPermanentlyFailedNodes(frame) : new Set<Address>(),
     table: layOutMetadataTable(layout, viewModel, reserved, block, toggles.durability),
-    datanodes: layOutDatanodes(layout, viewModel, toggles, reserved),
+    datanodes: layOutDatanodes(layout, viewModel, toggles, reserved, shadedBlocks),
     roles: toggles.reasons ? explainDatanodeRoles(frame, viewModel, block, transfers[0]) : new Map<Address, string>(),
     hops,
     hopNumbers,
-    // On these hops, an acknowledgment or a read request travels against the direction of the data.
-    answeredHops: hops.filter((hop) => inFlightEnds.some(([from, to]) => from === hop.to && to === hop.from)),
+    answeredHops,
     rackParts,
     uplinks,
     links,

@@ -7,7 +7,7 @@ import styles from './MapReduceNodeRow.module.css'
 
 /** Draws the client, the namenode, the master and the workers. Each worker is both a tasktracker and a datanode. */
 export function MapReduceNodeRow({ chips }: { chips: readonly MapReduceNodeChip[] }) {
-  return chips.map(({ address, label = '', x, y, width, height, status, slow, hasSpaceBelow, active, selected }) => {
+  return chips.map(({ address, label = '', x, y, width, height, status, slow, noteSide, active, selected }) => {
     const box = { x: 0, y: 0, width, height }
     const round = Math.min(8, height / 3)
     const isDown = status === 'down'
@@ -37,10 +37,10 @@ export function MapReduceNodeRow({ chips }: { chips: readonly MapReduceNodeChip[
           outline={isDown ? 5 : 0}
           text={label}
         />
-        {slow !== 1 && label && hasSpaceBelow && (
+        {slow !== 1 && label && noteSide && (
           <FigureText
             x={width / 2}
-            y={height + 10.5}
+            y={noteSide === 'below' ? height + 10.5 : -10.5}
             anchor="middle"
             size={JOB_TEXT_SIZE}
             tone="failed"

@@ -50,8 +50,9 @@ export function SplitReadArrows({ hosts, layout }: JobFigureAtStep) {
   })
 }
 
-export function OtherWorkersLabel({ chips: [, first], layout, workers }: JobFigureAtStep) {
-  if (!layout.hasMasterRow || !first || layout.space.width < OTHER_WORKERS_LABEL.minStageWidth) return null
+export function OtherWorkersLabel({ chips: [master, first], layout, workers }: JobFigureAtStep) {
+  if (!layout.hasMasterRow || !master || !first) return null
+  if (first.x - master.x - master.width < OTHER_WORKERS_LABEL.width) return null
   return (
     <FigureText
       x={first.x - 10}

@@ -34,7 +34,7 @@ export interface FollowedWordEvent {
   readonly step: number
   readonly kind: FollowedWordEventKind
   /**
-   * The node on whose timeline row the event is marked. For an `output` event, this is the reducer's worker, although
+   * The node at which the event happens. For an `output` event, this is the reducer's worker, although
    * the step runs on the namenode.
    */
   readonly address: Address

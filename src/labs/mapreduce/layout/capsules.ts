@@ -1,16 +1,15 @@
-import { bisect, groups, range, sort, sum } from 'd3-array'
+import { bisect, range, sort, sum } from 'd3-array'
 import { encodeUtf8 } from '../../../engine/input/utf8.ts'
-import type { MessageId } from '../../../engine/kernel/instruction.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatCountWithSeparators } from '../../../engine/text/plural.ts'
 import { cacheByIdentity } from '../../../protocols/collections.ts'
 import { pairValueForDisplay } from '../../../protocols/mapreduce/data/byteStrings.ts'
 import { parsePairs } from '../../../protocols/mapreduce/data/pairs.ts'
-import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
+import { type MapReduceMessage, mapReduceMessageLabel } from '../../../protocols/mapreduce/messages.ts'
 import type { KeyValuePair, MapOutputPartition, MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getCategoryStyleForIndex } from '../../../scene/graphics/categoryStyle.ts'
-import { overlapArea, type PixelRect, padRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
+import { overlapArea, type PixelRect, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
   type MessageDrawingModel,
@@ -19,27 +18,22 @@ import {
   placeMessages,
 } from '../../../scene/graphics/messagePlacement.ts'
 import { type MessageTravelPath, pointOnTravelPath } from '../../../scene/graphics/travelPath.ts'
-import { messagesByImportance, type VisibleMessage } from '../../../scene/visibleMessages.ts'
+import { messagesByImportance } from '../../../scene/visibleMessages.ts'
 import { findValuesForKey } from '../follow-word/wordEvents.ts'
+import { tryParseAttemptId } from '../model/attempts.ts'
 import { decodePairForDisplay } from '../model/emittedPairs.ts'
+import { listWorkerNames } from '../model/jobViewModel.ts'
 import { JOB_COLUMNS } from './columnWidths.ts'
+import { listMessagesOfStep, MAX_JOB_LABEL_LENGTH, proposeControlMessages } from './controlMessages.ts'
 import { findJobFigureBox } from './jobLayout.ts'
-import { type JobFigureShapes, pathOfJobMessage } from './messageCurves.ts'
-import { findJobMessageSourceAndTarget, shortJobMessageLabel } from './messageEndpoints.ts'
+import { findLaneOfMessage, type JobFigureShapes } from './messageCurves.ts'
 import { createTokenForPair } from './text/flowTokens.ts'
 
 const MAX_LISTED_PAIRS = 3
-const MAX_LABEL_LENGTH = 24
 /** A label may reach this far into the margins. */
 const LABEL_OVERHANG = 10
-/** If more messages than this are in flight, only the current message and the next message keep their labels. */
+/** If more partitions than this are in flight, only the current message and the next message keep their labels. */
 const MAX_LABELED_MESSAGES = 10
-/**
- * The positions to try for a label, as fractions of the path. They are dense, because only short stretches are free.
- */
-const CONTROL_POSITIONS = range(0.02, 1, 0.02).sort((a, b) => Math.abs(a - 0.5) - Math.abs(b - 0.5))
-/** From this number on, task assignments share one label, because their labels would crowd the same corridor. */
-const MIN_GROUPED_ASSIGNMENTS = 3
 /** The positions to try for a pair. The best position is a little past the middle of its lane. */
 const PAIR_POSITIONS = sort(range(0.08, 0.92, 0.02), (t) => Math.abs(t - 0.64))
 /** With more lanes than this, a pair covers another lane wherever it rests. */
@@ -61,7 +55,7 @@ export interface MarkedJobKey {
 
 /**
  * Lays out the messages in flight. A small shuffled partition has one capsule for each pair. A message whose label
- * would cover a box, a heading or another label becomes a dot.
+ * would cover a box, a heading, a worker's name or another label becomes a dot.
  *
  * @param hasHeadline whether a key step's headline is shown. Control messages of other events are then dots.
  */
@@ -71,73 +65,65 @@ export function layOutJobMessages(
   marked: MarkedJobKey | undefined,
   hasHeadline: boolean,
 ): MessageDrawingModel<MessageTravelPath>[] {
-  const { viewModel, layout, chips, titles, replicas } = shapes
-  const shown = messagesByImportance(frame).filter(
-    ({ record }) => layout.hasNodes || (record.message as MapReduceMessage).kind === 'piece',
-  )
-  const crowded =
-    shown.filter(({ record }) => !isHeartbeat(record.message as MapReduceMessage)).length > MAX_LABELED_MESSAGES
-  const groupLabels = labelGroupsOfAssignments(shown)
+  const { layout, chips, workers, titles, replicas } = shapes
+  const all = hasHeadline ? messagesByImportance(frame) : listMessagesOfStep(frame)
+  const pieces = all.flatMap((visible) => {
+    const message = visible.record.message as MapReduceMessage
+    const lane = findLaneOfMessage(message, shapes)
+    return message.kind === 'piece' && lane ? { visible, message, lane } : []
+  })
+  const isCrowded = pieces.length > MAX_LABELED_MESSAGES
   // Other labels keep clear of the one enlarged pair.
   const largePair: PixelRect[] = []
-  const routes = shown.flatMap(
-    ({ record, look: defaultLook }, i): MessageWithCandidatePositions<MessageTravelPath>[] => {
-      const message = record.message as MapReduceMessage
-      const ends = findJobMessageSourceAndTarget({ ...record, message }, viewModel)
-      const partition = message.kind === 'piece' ? message.piece : null
-      const groupLabel = groupLabels.get(record.id)
-      const contents = partition
-        ? capsulesOfPartition(partition, layout.columns.lanes.width, marked?.word)
-        : [{ label: groupLabel ?? shortJobMessageLabel(message), key: undefined }]
-      const isMarked = (key: string | undefined) => key !== undefined && key === marked?.word
-      const isDimmed = marked?.isNarrated && !isMarked(contents[0]?.key)
-      // A featured message would keep its own label beside the label of its group.
-      const { isFeatured: _isFeatured, ...unfeaturedLook } = defaultLook
-      const ownLook = groupLabel === null ? unfeaturedLook : defaultLook
-      const look = isDimmed ? { ...ownLook, tone: 'waiting' as const } : ownLook
-      const keepsLabel = look.tone !== 'waiting' && (i === 0 || look.tone === 'next')
-      const path = pathOfJobMessage(ends, shapes)
-      const style = partition && ends.from.at === 'partition' && getCategoryStyleForIndex(ends.from.reducer)
-      const words = distinctItems(contents.flatMap(({ key }) => key ?? []))
-      const [first] = contents
-      const isLarge =
-        first !== undefined &&
-        isMarked(first.key) &&
-        largePair.length === 0 &&
-        layout.columns.lanes.width >= LARGE_PAIR.minLaneWidth
-      const emphasisOf = (key: string | undefined, position: number) =>
-        isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
-      const isAside = hasHeadline && !partition && look.tone !== 'told' && look.tone !== 'lost'
-      let firstPlaces: (PixelRect & { rest: number })[] | undefined
-      const placesOf = (label: string, position: number) => {
-        firstPlaces ??= listPlacesForPair(path, first?.label ?? label, isLarge, shapes)
-        if (position === 0) return firstPlaces
-        // The path is solid up to the first pair, so the other pairs stay behind that pair if they can.
-        const front = firstPlaces[0]?.rest ?? 1
-        return sort(listPlacesForPair(path, label, false, shapes), ({ rest }) => Number(rest > front))
-      }
-      if (isLarge) largePair.push(...placesOf(first.label, 0).slice(0, 1))
-      return contents.map(({ label, key }, position) => ({
-        record,
-        look,
-        label,
-        words,
-        ...(style && { variant: `pair reducer${style} position${position} ${emphasisOf(key, position)}` }),
-        ...(groupLabel === null && look.tone === 'told' && { variant: 'grouped' }),
-        hasDiamond: isLarge && position === 0 && look.tone !== 'lost',
-        obstacles: isLarge && position === 0 ? [] : largePair,
-        small:
-          isAside ||
-          groupLabel === null ||
-          (!keepsLabel && (crowded || layout.scale === 'tiles' || isHeartbeat(message))),
-        candidates: () =>
-          candidatePositionsAlongPaths(
-            [path],
-            partition ? placesOf(label, position).map(({ rest }) => rest) : CONTROL_POSITIONS,
-          ),
-      }))
-    },
-  )
+  const pairs = pieces.flatMap(({ visible, message, lane }): MessageWithCandidatePositions<MessageTravelPath>[] => {
+    const contents = message.piece
+      ? capsulesOfPartition(message.piece, layout.columns.lanes.width, marked?.word)
+      : [{ label: mapReduceMessageLabel(message), key: undefined }]
+    const isMarked = (key: string | undefined) => key !== undefined && key === marked?.word
+    const [first] = contents
+    const isDimmed = marked?.isNarrated && !isMarked(first?.key)
+    const look = isDimmed ? { ...visible.look, tone: 'waiting' as const } : visible.look
+    const keepsLabel = look.tone !== 'waiting' && (visible === all[0] || look.tone === 'next')
+    const style = message.piece && getCategoryStyleForIndex(tryParseAttemptId(message.reducer)?.task ?? 0)
+    const words = distinctItems(contents.flatMap(({ key }) => key ?? []))
+    const isLarge =
+      first !== undefined &&
+      isMarked(first.key) &&
+      largePair.length === 0 &&
+      layout.columns.lanes.width >= LARGE_PAIR.minLaneWidth
+    const emphasisOf = (key: string | undefined, position: number) =>
+      isLarge && position === 0 ? 'marked large' : isMarked(key) ? 'marked' : ''
+    let firstPlaces: (PixelRect & { rest: number })[] | undefined
+    const placesOf = (label: string, position: number) => {
+      firstPlaces ??= listPlacesForPair(lane, first?.label ?? label, isLarge, shapes)
+      if (position === 0) return firstPlaces
+      // The path is solid up to the first pair, so the other pairs stay behind that pair if they can.
+      const front = firstPlaces[0]?.rest ?? 1
+      return sort(listPlacesForPair(lane, label, false, shapes), ({ rest }) => Number(rest > front))
+    }
+    if (isLarge) largePair.push(...placesOf(first.label, 0).slice(0, 1))
+    return contents.map(({ label, key }, position) => ({
+      record: visible.record,
+      look,
+      label,
+      words,
+      ...(style && { variant: `pair reducer${style} position${position} ${emphasisOf(key, position)}` }),
+      hasDiamond: isLarge && position === 0 && look.tone !== 'lost',
+      obstacles: isLarge && position === 0 ? [] : largePair,
+      small: !keepsLabel && (isCrowded || layout.scale === 'tiles'),
+      candidates: () =>
+        candidatePositionsAlongPaths(
+          [lane],
+          placesOf(label, position).map(({ rest }) => rest),
+        ),
+    }))
+  })
+  const onLanes = new Set(pieces.map(({ visible }) => visible))
+  const others = layout.hasNodes ? all.filter((visible) => !onLanes.has(visible)) : []
+  const controls = proposeControlMessages(others, shapes, listWorkerNames(frame), {
+    showsNext: !hasHeadline && all[0]?.look.tone === 'next',
+    isDimmed: marked?.isNarrated === true,
+  })
   // The replicas take the place of the map tasks.
   const columns = JOB_COLUMNS.filter((column) => column !== 'lanes' && (column !== 'map' || replicas.length === 0))
   const boxes = columns.flatMap((column) =>
@@ -145,33 +131,17 @@ export function layOutJobMessages(
       (i) => findJobFigureBox(layout, column, i) ?? [],
     ),
   )
-  return placeMessages(routes, {
+  return placeMessages([...pairs, ...controls.map((control) => ({ ...control, obstacles: largePair }))], {
     obstacles: [
-      // A slow node has a label under its chip.
-      ...chips.map((chip) => (chip.slow === 1 ? chip : padRect(chip, 16))),
+      ...chips,
+      ...workers.filter(({ label }) => label.top > 0).map(({ box, label }) => ({ ...box, height: label.top })),
       ...titles.flatMap((title) => [title, title.bar]),
       ...replicas,
       ...boxes,
     ],
     area: { left: -LABEL_OVERHANG, right: layout.space.width + LABEL_OVERHANG },
-    maxLabelLength: MAX_LABEL_LENGTH,
+    maxLabelLength: MAX_JOB_LABEL_LENGTH,
   })
-}
-
-/** Gives the first assignment of each group the label of the whole group. The other members have `null`. */
-function labelGroupsOfAssignments(shown: readonly VisibleMessage[]): Map<MessageId, string | null> {
-  const kindOf = ({ record }: VisibleMessage) => (record.message as MapReduceMessage).kind
-  const assignments = shown.filter((shownMessage) => kindOf(shownMessage).startsWith('assign'))
-  return new Map(
-    groups(assignments, (assignment) => `${kindOf(assignment)} ${assignment.look.tone}`)
-      .filter(([, group]) => group.length >= MIN_GROUPED_ASSIGNMENTS)
-      .flatMap(([, group]) =>
-        group.map((member, i) => {
-          const label = `run ${group.length} ${kindOf(member) === 'assignMap' ? 'map' : 'reduce'} tasks`
-          return [member.record.id, i === 0 ? label : null] as const
-        }),
-      ),
-  )
 }
 
 const samplePath = cacheByIdentity((path: MessageTravelPath) =>
@@ -200,10 +170,6 @@ function listPlacesForPair(curve: MessageTravelPath, label: string, isLarge: boo
   const squaresNear = ({ y, height }: PixelRect) =>
     avoided.slice(bisect(tops, y - LANE_END_SIZE), bisect(tops, y + height))
   return sort(places, (place) => squaresNear(place).reduce((area, square) => area + overlapArea(place, square), 0))
-}
-
-function isHeartbeat({ kind }: MapReduceMessage): boolean {
-  return kind === 'ping' || kind === 'pong' || kind === 'heartbeat'
 }
 
 /**

@@ -1,6 +1,5 @@
 import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { PastNowOrFuture } from '../../../scene/timeline/spaceTimeLayout.ts'
 import { JOB_DISPLAY_PHASES, type JobDisplayPhase, type JobFocus } from '../model/jobPhase.ts'
 import type { JobColumn } from './columnWidths.ts'
 import type { JobLayout } from './jobLayout.ts'
@@ -10,7 +9,7 @@ export interface JobColumnHeading extends PixelRect {
   readonly name: string
   /** The line under the text, which spans the phase's columns. */
   readonly bar: PixelRect
-  readonly tense: PastNowOrFuture
+  readonly tense: 'past' | 'now' | 'future'
   /** The focus that opens the phase's columns. */
   readonly focus: JobFocus
 }

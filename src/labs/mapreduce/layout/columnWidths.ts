@@ -125,7 +125,11 @@ export function layOutJobColumns(
     spaceForRead() -
     gap * (Object.keys(open).length - 1) -
     sum(folded, (column) => FOLDED_WIDTHS[column] + gap)
-  while (folded.length > 0 && spaceForOpen() < needed) folded.shift()
+  while (folded.length > 0 && spaceForOpen() < needed) {
+    const dropped = folded.shift()
+    // Without the boxes at one of their ends, the lanes would be an empty column.
+    if ((dropped === 'partition' || dropped === 'reduce') && folded[0] === 'lanes') folded.shift()
+  }
   const spare = spaceForOpen() - needed
   const shareOf = (column: JobColumn) => {
     if (spare < 0) return neededBy(column)

@@ -1,44 +1,43 @@
 import type { Address } from '../../../engine/kernel/role.ts'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Frame } from '../../../engine/record/frame.ts'
-import type { Step } from '../../../engine/record/step.ts'
 import type { KeyStepSubjects } from '../../../engine/scenario/scenario.ts'
 import { maxOverItems } from '../../../engine/text/collections.ts'
 import { REDUCER_PLACEMENT_PART } from '../../../narration/mapreduce/placement/placementKeySteps.ts'
-import type { MapReduceMessage, MapReduceTimer } from '../../../protocols/mapreduce/messages.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { MAPREDUCE_MASTER, type MapReduceState } from '../../../protocols/mapreduce/state.ts'
 import { getDisplayedStepDetails } from '../../../scene/frameFocus.ts'
-import type { PixelRect } from '../../../scene/graphics/geometry.ts'
-import type { MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
+import { type PixelRect, padRect, rectContains, rectsOverlap } from '../../../scene/graphics/geometry.ts'
+import { getMessageRectBetweenSteps, type MessageDrawingModel } from '../../../scene/graphics/messagePlacement.ts'
 import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import { tryParseAttemptId } from '../model/attempts.ts'
 import { currentJobPhase, type JobDisplayPhase } from '../model/jobPhase.ts'
 import { type JobViewModel, listNonWorkerNodes, listWorkerNames } from '../model/jobViewModel.ts'
 import { listHostsOfMapTasks, type MapTaskHosts } from '../model/taskHosts.ts'
 import type { OfferedJobGestures } from '../placing/movableTasks.ts'
+import { listActiveBoxes } from './activeBoxes.ts'
 import { layOutJobMessages, type MarkedJobKey } from './capsules.ts'
 import { layOutColumnHeadings } from './columnHeadings.ts'
 import { findJobFigureBox, JOB_TEXT_SIZE, type JobLayout } from './jobLayout.ts'
 import type { InputReplicaShape, JobFigureShapes } from './messageCurves.ts'
-import { findJobMessageSourceAndTarget, type JobMessageEndpoint } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
 import { layOutMasterRow, layOutNodeChips, OTHER_WORKERS_LABEL } from './nodeChips.ts'
 import { layOutPartitionRows, type PartitionRow } from './partitionRows.ts'
 import { layOutReduceBarrier } from './reduceBarrier.ts'
 import { layOutShuffleLines } from './shuffleLines.ts'
 import { layOutMapAndReduceTiles } from './taskTiles.ts'
-import { layOutWorkerFrames, type WorkerFrame } from './workerFrames.ts'
+import { layOutWorkerFrames } from './workerFrames.ts'
 
 const ADD_BUTTON_WIDTHS = { sign: 30, text: 88 } as const
 const ADD_BUTTON_GAP = 8
+/** The note about a slow worker stays within this distance of its chip. */
+const CHIP_NOTE_REACH = 17
 
 /** Everything that the job figure draws at one step of the run. */
 export interface JobFigureAtStep extends JobFigureShapes {
   /** The rows of each map task's output box. */
   readonly partitionRows: readonly (readonly PartitionRow[])[]
   readonly hosts: readonly MapTaskHosts[]
-  /** A worker without a frame is among the `chips`. */
-  readonly workers: readonly WorkerFrame[]
   readonly addWorkerBox: PixelRect | undefined
   readonly movableTasks: readonly number[]
   readonly markedKey: string | undefined
@@ -90,7 +89,7 @@ export function layOutJobFigureAtStep(
       ...place,
       status: isNodeUp(frame, place.address) ? 'up' : 'down',
       slow: state?.role === 'worker' ? state.slow : 1,
-      hasSpaceBelow: layout.hasNodes,
+      noteSide: !layout.hasNodes ? undefined : place.y < layout.corridorY ? 'below' : 'above',
       active: layout.hasNodes && nodes.includes(place.address),
       selected: place.address === selected,
     }
@@ -105,21 +104,35 @@ export function layOutJobFigureAtStep(
       return message.kind === 'piece' && message.map === map && tryParseAttemptId(message.reducer)?.task === reducer
     })
   const shuffle = layOutShuffleLines(viewModel, layout, partitionRows, isMoving, markedKey)
-  const shapes = { viewModel, layout, chips, titles, replicas, tiles, shuffle }
+  const shapes = { viewModel, layout, chips, workers, titles, replicas, tiles, shuffle }
+  const messages = layOutJobMessages(frame, shapes, marked, subjects !== undefined)
   const parts = subjects?.parts ?? []
   return {
     ...shapes,
+    chips: hideCrossedNotes(chips, messages),
     partitionRows,
     hosts,
-    workers,
     addWorkerBox,
     movableTasks: hasFrames ? movableTasks : [],
     markedKey,
     barrier: hidesBarrier ? undefined : layOutReduceBarrier(shapes, parts.includes('barrier'), addWorkerBox),
     hasSubject: parts.some((part) => part !== 'barrier' && part !== REDUCER_PLACEMENT_PART),
-    active: new Set(subjects ? parts : activeEndpoints(frame.last, viewModel).map(nameOfEndpoint)),
-    messages: layOutJobMessages(frame, shapes, marked, subjects !== undefined),
+    active: new Set(subjects ? parts : listActiveBoxes(frame.last, viewModel)),
+    messages,
   }
+}
+
+/** A slow worker keeps its color while a message takes the place of its note. */
+function hideCrossedNotes(chips: readonly MapReduceNodeChip[], messages: JobFigureAtStep['messages']) {
+  const isCrossed = (chip: MapReduceNodeChip) => {
+    const surroundings = padRect(chip, CHIP_NOTE_REACH)
+    return messages.some(
+      (message) =>
+        rectsOverlap(surroundings, getMessageRectBetweenSteps(message)) ||
+        ('corners' in message.curve && message.curve.corners.some((corner) => rectContains(surroundings, corner))),
+    )
+  }
+  return chips.map((chip) => (chip.slow !== 1 && isCrossed(chip) ? { ...chip, noteSide: undefined } : chip))
 }
 
 /** Places the chips above the columns, and the add button after the last worker. */
@@ -139,16 +152,13 @@ function layOutNodeRow(
   const chipPositions = hasNodes
     ? layOutNodeChips(row, listNonWorkerNodes(frame), listWorkerNames(frame))
     : layOutMasterRow(row, MAPREDUCE_MASTER, listWorkerNames(frame).filter(isUnframed))
-  const y = nodeRow.y + (nodeRow.lines - 1) * (nodeRow.height + 5)
+  const y = nodeRow.workersY
   const end = maxOverItems(chipPositions, (chip) => (chip.y >= y ? chip.x + chip.width : 0))
   const addWorkerBox = hasButton ? { x: end + ADD_BUTTON_GAP, y, width, height: nodeRow.height } : undefined
   return { chipPositions, addWorkerBox }
 }
 
-/**
- * Places the replicas of each input block in a row to the right of its split, with enough space between them for
- * message labels.
- */
+/** Places the replicas of each input block in a row to the right of its split. */
 function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputReplicaShape[] {
   return pipelines.flatMap(({ split, replicas }) => {
     const row = findJobFigureBox(layout, 'map', split)
@@ -167,22 +177,4 @@ function layOutReplicas({ pipelines }: JobViewModel, layout: JobLayout): InputRe
       height,
     }))
   })
-}
-
-/** Joins the first two fields of an endpoint into the name of its box, such as `partition 0`. */
-const nameOfEndpoint = (endpoint: JobMessageEndpoint): string => Object.values(endpoint).slice(0, 2).join(' ')
-
-/** Returns the elements to highlight: the endpoints of the delivered message, or the task whose timer fired. */
-function activeEndpoints(step: Step | undefined, viewModel: JobViewModel): JobMessageEndpoint[] {
-  if (step?.kind === 'message' && step.from !== null && step.node !== null) {
-    const { from, to } = findJobMessageSourceAndTarget(
-      { from: step.from, to: step.node, message: step.input as MapReduceMessage },
-      viewModel,
-    )
-    // Highlight the receiver. In the shuffle, also highlight the sending map task.
-    return to.at === 'reduce' ? [to, from] : [to]
-  }
-  const timer = step?.kind === 'timer' ? (step.input as MapReduceTimer) : undefined
-  const attempt = timer && 'attempt' in timer && tryParseAttemptId(String(timer.attempt))
-  return attempt ? [{ at: attempt.kind, index: attempt.task }] : []
 }

@@ -48,9 +48,9 @@ export interface JobLayout {
   readonly homes: readonly (string | undefined)[]
   /** The row above the nodes that shows the job's position in a chain. Undefined for a single job. */
   readonly chainRow: VerticalExtent | undefined
-  /** The row of nodes at the top. It wraps to two lines on a narrow stage. */
-  readonly nodeRow: VerticalExtent & { readonly lines: 1 | 2 }
-  /** The y coordinate at which control messages travel, between the row of nodes and the column headings. */
+  /** The row of nodes at the top. On a narrow stage, the workers have a second line, which starts at `workersY`. */
+  readonly nodeRow: VerticalExtent & { readonly workersY: number }
+  /** The y coordinate at which control messages travel: below the row of nodes, or between its two lines. */
   readonly corridorY: number
   readonly headings: VerticalExtent
   readonly columns: Readonly<Record<JobColumn, JobColumnExtent>>
@@ -124,6 +124,10 @@ const SHORT_STAGE_PX = 460
 /** A narrow stage draws the nodes on two lines if it is at least this tall. */
 const MIN_TWO_LINE_HEIGHT_PX = 260
 
+/** The distance from a line of nodes to the corridor. It leaves space for an arrowhead beside a message's label. */
+const CORRIDOR_DISTANCE_PX = { tall: 25, short: 20 } as const
+const COLUMN_GAP_PX = 8
+
 const CRASHED_ROW_HEIGHT_PX = 22
 /** The rows of crashed workers are left out if they would make the other rows lower than this. */
 const MIN_ROW_BESIDE_CRASHED_PX = 44
@@ -152,16 +156,15 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
   // From the shuffle on, a short stage needs the master's row for keys.
   const hasMasterRow =
     !hasNodes && (isBeforeShuffle || !isFlat || job.isEditable === true) && box.height / zoom >= MIN_TWO_LINE_HEIGHT_PX
-  const lines = hasNodes && isNarrow && box.height >= MIN_TWO_LINE_HEIGHT_PX ? 2 : 1
+  const hasTwoLines = hasNodes && isNarrow && box.height >= MIN_TWO_LINE_HEIGHT_PX
   const chainRow = job.isChain ? { y: -4, height: isShort ? 20 : 26 } : undefined
-  const nodeRow = {
-    y: chainRow?.height ?? 0,
-    height: hasMasterRow ? (isFlat ? 18 : 22) : isShort ? 24 : 26,
-    lines,
-  } as const
-  const nodesEnd = nodeRow.y + lines * nodeRow.height + (lines - 1) * 5
-  const corridorY = nodesEnd + (isShort ? 18 : 23)
-  const headingsY = hasNodes ? corridorY + (isShort ? 17 : 15) : hasMasterRow ? nodesEnd + (isFlat ? 0 : 2) : nodeRow.y
+  const firstLine = { y: chainRow?.height ?? 0, height: hasMasterRow ? (isFlat ? 18 : 22) : isShort ? 24 : 26 }
+  const distanceToCorridor = CORRIDOR_DISTANCE_PX[isShort ? 'short' : 'tall']
+  const corridorY = firstLine.y + firstLine.height + distanceToCorridor
+  const nodeRow = { ...firstLine, workersY: hasTwoLines ? corridorY + distanceToCorridor : firstLine.y }
+  const nodesEnd = nodeRow.workersY + nodeRow.height
+  const belowNodes = hasTwoLines ? nodesEnd + 2 : corridorY + (isShort ? 17 : 15)
+  const headingsY = hasNodes ? belowNodes : hasMasterRow ? nodesEnd + (isFlat ? 0 : 2) : nodeRow.y
   const headings = { y: headingsY, height: isFlat && hasMasterRow ? 20 : isShort ? 24 : 28 }
   const top = headings.y + headings.height + (isShort ? 6 : 8)
   const framePadding = isShort || maps > 6 ? 2 : 4
@@ -242,8 +245,7 @@ export function layOutJobFigure(box: Size, textScale: number, job: JobLayoutInpu
       ? heightPerKey
       : (row - titleHeight - 6) / (content === 'pairs' ? 2 : focus === 'input' ? 3.6 : 3)) / LINE_HEIGHTS.roomy || 0,
   )
-  // Control messages travel down the gaps between the columns.
-  const gap = hasNodes && !isNarrow ? 14 : 8
+  const gap = COLUMN_GAP_PX
   const indent = workerLabels.map.left
   const readGap = indent + READ_GAP_PX[isNarrow || !isBeforeShuffle ? 'narrow' : 'wide']
   const focusPlan = focus === 'output' && content === 'custom' && job.lines?.hasShortResults ? 'shortResults' : focus

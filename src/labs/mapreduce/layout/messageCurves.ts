@@ -1,12 +1,17 @@
+import type { Address } from '../../../engine/kernel/role.ts'
+import type { MessageRecord } from '../../../engine/record/step.ts'
+import type { MapReduceMessage } from '../../../protocols/mapreduce/messages.ts'
 import { type BezierCurve, clamp, type PixelRect, type Point, rectCenter } from '../../../scene/graphics/geometry.ts'
-import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
+import type { RoundedPolyline } from '../../../scene/graphics/travelPath.ts'
+import { tryParseAttemptId } from '../model/attempts.ts'
 import type { JobViewModel } from '../model/jobViewModel.ts'
+import { belongsToEarlierJob } from './activeBoxes.ts'
 import type { JobColumnHeading } from './columnHeadings.ts'
 import { findJobFigureBox, type JobLayout } from './jobLayout.ts'
-import type { JobMessageEndpoint, JobMessageSourceAndTarget } from './messageEndpoints.ts'
 import type { MapReduceNodeChip } from './nodeChips.ts'
 import { curveFromPartitionToReducer, type ShuffleLineShape } from './shuffleLines.ts'
 import type { MapAndReduceTiles } from './taskTiles.ts'
+import type { WorkerFrame } from './workerFrames.ts'
 
 /** A replica of an input block, drawn while the input is being written. */
 export interface InputReplicaShape extends PixelRect {
@@ -20,6 +25,8 @@ export interface JobFigureShapes {
   readonly viewModel: JobViewModel
   readonly layout: JobLayout
   readonly chips: readonly MapReduceNodeChip[]
+  /** A worker without a frame is among the `chips`. */
+  readonly workers: readonly WorkerFrame[]
   /** The column headings. */
   readonly titles: readonly JobColumnHeading[]
   readonly replicas: readonly InputReplicaShape[]
@@ -28,66 +35,48 @@ export interface JobFigureShapes {
   readonly tiles: MapAndReduceTiles | undefined
 }
 
+/** Returns the lane of the shuffle that a message follows, or undefined if it travels between the nodes. */
+export function findLaneOfMessage(message: MapReduceMessage, shapes: JobFigureShapes): BezierCurve | undefined {
+  if (message.kind !== 'piece' && message.kind !== 'fetch') return undefined
+  const { layout, shuffle, viewModel } = shapes
+  if (belongsToEarlierJob(message, viewModel)) return undefined
+  const reducer = tryParseAttemptId(message.reducer)?.task ?? 0
+  const line = shuffle.find((other) => other.map === message.map && other.reducer === reducer)
+  if (layout.hasNodes && line === undefined) return undefined
+  const lane =
+    line?.curve ??
+    curveFromPartitionToReducer(
+      findEndOfLane('partition', message.map, shapes),
+      findEndOfLane('reduce', reducer, shapes),
+    )
+  const { from, control, control2 = control, to } = lane
+  return message.kind === 'piece' ? lane : { from: to, control: control2, control2: control, to: from }
+}
+
+/** The end of a lane in a hidden column lies at the edge of the figure. */
+function findEndOfLane(column: 'partition' | 'reduce', index: number, { layout, tiles }: JobFigureShapes): PixelRect {
+  const grid = column === 'reduce' ? tiles?.reduces : tiles?.maps
+  const edge = { x: clamp(layout.columns[column].x, 0, layout.space.width), y: layout.top, width: 0, height: 0 }
+  return findJobFigureBox(layout, column, index) ?? grid?.boxOf(index) ?? edge
+}
+
 /**
- * Returns the path of a message. Shuffle messages follow their lane, and a block moves straight from one replica to the
- * next. All other messages use the corridor under the nodes and the gaps between the columns, so they cross no box.
+ * Leads a message from its sender's chip along the corridor to its receiver's chip, so that it crosses no text.
+ *
+ * @param isAside whether to leave the middle of both chips to the arrow of another message.
  */
-export function pathOfJobMessage({ from, to }: JobMessageSourceAndTarget, shapes: JobFigureShapes): MessageTravelPath {
-  if (from.at === 'partition') return laneOf(from, to, shapes)
-  if (to.at === 'partition') {
-    const { from: start, control, control2 = control, to: end } = laneOf(to, from, shapes)
-    return { from: end, control: control2, control2: control, to: start }
+export function routeBetweenNodes(
+  { from, to }: MessageRecord,
+  { chips, layout }: JobFigureShapes,
+  isAside: boolean,
+): RoundedPolyline {
+  const { corridorY } = layout
+  // A message from a node to itself needs two different ends to be visible.
+  const offset = isAside || from === to ? 0.36 : 0
+  const leadToCorridor = (node: Address, side: number): Point[] => {
+    const chip = chips.find(({ address }) => address === node) ?? { x: 0, y: corridorY, width: 0, height: 0 }
+    const x = rectCenter(chip).x + side * offset * chip.width
+    return [chip.y < corridorY ? chip.y + chip.height : chip.y, corridorY].map((y) => ({ x, y }))
   }
-  const [a, b] = [endpointBox(from, shapes), endpointBox(to, shapes)]
-  if (from.at === 'replica' && to.at === 'replica' && a.y === b.y) {
-    const xs = a.x < b.x ? [a.x + a.width, b.x] : [a.x, b.x + b.width]
-    return { corners: xs.map((x) => ({ x, y: rectCenter(a).y })) }
-  }
-  const corners = [...pathToCorridor(from, a, shapes, -1), ...pathToCorridor(to, b, shapes, 1).reverse()]
-  return { corners: corners.filter(({ x, y }, i) => x !== corners[i - 1]?.x || y !== corners[i - 1]?.y) }
-}
-
-function laneOf(
-  partition: Extract<JobMessageEndpoint, { at: 'partition' }>,
-  reducer: JobMessageEndpoint,
-  shapes: JobFigureShapes,
-): BezierCurve {
-  const line = shapes.shuffle.find((other) => other.map === partition.map && other.reducer === partition.reducer)
-  return line?.curve ?? curveFromPartitionToReducer(endpointBox(partition, shapes), endpointBox(reducer, shapes))
-}
-
-/** @param side -1 for the sender and 1 for the receiver, which keeps a node's message to itself visible. */
-function pathToCorridor(
-  { at }: JobMessageEndpoint,
-  box: PixelRect,
-  { layout }: JobFigureShapes,
-  side: number,
-): Point[] {
-  const { corridorY, gap, titleHeight, scale } = layout
-  if (box.y < corridorY || scale === 'tiles') {
-    const x = rectCenter(box).x + (side * box.width) / 8
-    return [box.y < corridorY ? box.y + box.height : box.y, corridorY].map((y) => ({ x, y }))
-  }
-  const y = box.y + Math.min(box.height / 2, titleHeight * 0.6)
-  const edge = at === 'split' ? box.x + box.width : box.x
-  const x = edge + (at === 'split' ? gap : -gap) / 2
-  return [
-    { x: edge, y },
-    { x, y },
-    { x, y: corridorY },
-  ]
-}
-
-/** Returns the box of an endpoint. An endpoint in a hidden column lies at the edge of the figure. */
-function endpointBox(endpoint: JobMessageEndpoint, { layout, chips, replicas, tiles }: JobFigureShapes): PixelRect {
-  const chipOf = (node: unknown) => chips.find(({ address }) => address === node)
-  const atEdge = (x: number) => ({ x: clamp(x, 0, layout.space.width), y: layout.top, width: 0, height: 0 })
-  if (endpoint.at === 'node') return chipOf(endpoint.address) ?? atEdge(0)
-  if (endpoint.at === 'replica') {
-    const replica = replicas.find(({ split, worker }) => split === endpoint.split && worker === endpoint.worker)
-    return replica ?? chipOf(endpoint.worker) ?? atEdge(0)
-  }
-  const index = endpoint.at === 'partition' ? endpoint.map : endpoint.index
-  const grid = endpoint.at === 'reduce' || endpoint.at === 'output' ? tiles?.reduces : tiles?.maps
-  return findJobFigureBox(layout, endpoint.at, index) ?? grid?.boxOf(index) ?? atEdge(layout.columns[endpoint.at].x)
+  return { corners: [...leadToCorridor(from, -1), ...leadToCorridor(to, 1).reverse()] }
 }

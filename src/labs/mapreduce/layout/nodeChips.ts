@@ -15,8 +15,8 @@ export interface MapReduceNodeChip extends NodeChipBox {
   readonly status: 'up' | 'down'
   /** The slowdown factor. 1 means normal speed. */
   readonly slow: number
-  /** Whether a note fits below the chip. The master's row lies directly above the headings. */
-  readonly hasSpaceBelow: boolean
+  /** The place of a note about the node's speed. Undefined if the headings or a message need that space. */
+  readonly noteSide: 'above' | 'below' | undefined
   readonly active: boolean
   readonly selected: boolean
 }
@@ -37,15 +37,14 @@ export function layOutNodeChips(
 ): NodeChipBox[] {
   const { space, nodeRow } = layout
   const widthOf = (name: string) => name.length * CHARACTER + PADDING
-  const inTwo = nodeRow.lines === 2
+  const inTwo = nodeRow.workersY > nodeRow.y
   const needed = sum(services, (name) => widthOf(name) + 6)
   // If all nodes share one line, first give the client, namenode and master 66% of the width. If the workers' names do
   // not fit in the rest, try 50% and then 40%.
   const divisions = (inTwo ? [1] : [0.66, 0.5, 0.4]).map((share) => {
     const end = Math.max(space.width * share, Math.min(needed, space.width))
     const x = inTwo ? 0 : end + 12
-    const y = inTwo ? nodeRow.y + nodeRow.height + 5 : nodeRow.y
-    const box: PixelRect = { x, y, width: Math.max(0, space.width - x), height: nodeRow.height }
+    const box: PixelRect = { x, y: nodeRow.workersY, width: Math.max(0, space.width - x), height: nodeRow.height }
     return { end, box, chips: layOutNamedChips(workers, box, inTwo) }
   })
   const found = divisions.find(({ chips }) => chips !== undefined) ?? (divisions.at(-1) as (typeof divisions)[number])

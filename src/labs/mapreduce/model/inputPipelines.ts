@@ -8,10 +8,6 @@ import { hdfsBlocksByFile } from './nodeStates.ts'
 export interface InputWritePipeline {
   /** The index of the split. */
   readonly split: number
-  /** The block's ID in HDFS. */
-  readonly id: string
-  /** The block's file and its index in that file, as returned by `fileBlockKey`. */
-  readonly name: string
   readonly replicas: readonly { readonly worker: string; readonly stored: boolean }[]
 }
 
@@ -24,22 +20,21 @@ export function findInputWritePipelines(
 ): InputWritePipeline[] {
   const splitsByBlock = group(splits, ({ file, offset }) => fileBlockKey(file, Math.floor(offset / blockBytes)))
   const found: InputWritePipeline[] = []
-  const add = (file: string, index: number, id: string, workers: readonly string[]) => {
-    const name = fileBlockKey(file, index)
-    const split = splitsByBlock.get(name)?.[0]
+  const add = (file: string, index: number, workers: readonly string[]) => {
+    const split = splitsByBlock.get(fileBlockKey(file, index))?.[0]
     if (split === undefined || workers.length === 0) return
     const replicas = workers.map((worker) => ({ worker, stored: split.hosts.includes(worker) }))
-    found.push({ split: split.index, id, name, replicas })
+    found.push({ split: split.index, replicas })
   }
   const files = hdfsBlocksByFile(world)
   for (const { name } of client.input) {
     if (!Object.hasOwn(files, name)) continue
-    for (const [index, { id, replicas }] of (files[name] ?? []).entries()) add(name, index, id, replicas)
+    for (const [index, { replicas }] of (files[name] ?? []).entries()) add(name, index, replicas)
   }
   const { write } = client
   if (write !== null && !Object.hasOwn(files, write.file)) {
-    for (const [index, { id, replicas }] of write.stored.entries()) add(write.file, index, id, replicas)
-    if (write.phase === 'send') add(write.file, write.index, write.block ?? '', write.pipeline)
+    for (const [index, { replicas }] of write.stored.entries()) add(write.file, index, replicas)
+    if (write.phase === 'send') add(write.file, write.index, write.pipeline)
   }
   return found
 }

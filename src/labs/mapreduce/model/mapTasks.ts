@@ -7,6 +7,7 @@ import type { JobProcessingOptions } from '../../../protocols/mapreduce/data/tas
 import {
   formatAttemptId,
   type KeyValuePair,
+  type MapAttempt,
   type MapOutputPartition,
   type MapReduceJob,
   type MapReduceState,
@@ -34,7 +35,7 @@ export interface MapTaskViewModel extends TaskPlacementAndRetryStatus {
   readonly status: 'planned' | 'waiting' | 'running' | 'done'
   /** The worker that runs a backup attempt. */
   readonly backup: string | undefined
-  readonly activity: 'starting' | 'reading' | 'mapping' | 'writing' | undefined
+  readonly activity: 'starting' | 'locating' | 'reading' | 'mapping' | 'writing' | undefined
   /** How far the main attempt and then its backup have got with map, from 0 to 1. Empty if pairs are not drawn. */
   readonly progress: readonly { readonly worker: string; readonly fraction: number }[]
   /** The first pairs of an output that was on the disk of a crashed worker. */
@@ -91,7 +92,7 @@ function buildMapTask(
     index,
     status,
     backup: backup?.worker,
-    activity: status !== 'running' ? undefined : activityOf(attempt?.phase),
+    activity: status !== 'running' ? undefined : activityOf(attempt),
     progress: running.map(({ worker, attempt }) => ({
       worker,
       fraction: progressOfAttempt(world, worker, formatAttemptId('map', index, attempt)),
@@ -116,7 +117,9 @@ function progressOfAttempt(frame: Frame<MapReduceState>, worker: string, id: Tas
   return work ? (frame.now_us - work.start_us) / Math.max(1, work.end_us - work.start_us) : 0
 }
 
-function activityOf(phase: string | undefined): MapTaskViewModel['activity'] {
+function activityOf(attempt: MapAttempt | undefined): MapTaskViewModel['activity'] {
+  const phase = attempt?.phase
+  if (phase === 'reading' && attempt?.read.phase === 'locate') return 'locating'
   return phase === 'reading' || phase === 'mapping' || phase === 'writing' ? phase : 'starting'
 }
 

@@ -13,7 +13,6 @@ import { fitsLongShare, MesosFrameworkCard } from './MesosFrameworkCard.tsx'
 import { type MesosFigureProps, MesosMasterCard } from './MesosMasterCard.tsx'
 import { MesosTaskCard } from './MesosTaskCard.tsx'
 import type { MesosMessageOpener } from './messageHandlers.ts'
-import { OfferArrows } from './OfferArrows.tsx'
 import { OfferBand } from './OfferBand.tsx'
 import { DominantShareDiagram } from './share-diagram/DominantShareDiagram.tsx'
 
@@ -23,7 +22,7 @@ interface ClusterFigureProps extends MesosFigureProps {
 
 const STANDBY_ROLE_HEIGHT = 16
 
-/** Draws the agents, the master and the frameworks, in figure units. Messages are drawn separately. */
+/** Draws the agents, the master and the frameworks, in figure units. Messages and offers are drawn separately. */
 export function MesosFigure(props: ClusterFigureProps) {
   const { diagram, agents, master } = props.scene
   return (
@@ -96,7 +95,6 @@ function Cluster({ onOpenMessage, ...props }: ClusterFigureProps) {
       {scene.agents.map((agent) => (
         <MesosAgentCard key={agent.name} agent={agent} />
       ))}
-      <OfferArrows arrows={scene.arrows} onOpen={onOpenMessage} />
       {scene.frameworks.map((framework) => (
         <MesosFrameworkCard key={framework.name} framework={framework} hasShortShare={hasShortShares} />
       ))}

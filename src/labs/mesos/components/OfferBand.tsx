@@ -3,9 +3,9 @@ import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import { rectCenter } from '../../../scene/graphics/geometry.ts'
 import { TONES } from '../../../scene/graphics/tones.ts'
 import { FigureText } from '../../../ui/marks/FigureText.tsx'
+import type { MasterRow } from '../layout/masterRows.ts'
 import type { AgentShape } from '../layout/nodeShapes.ts'
 import { heightOfResourceCells } from '../layout/resourceCells.ts'
-import type { OfferTicketRow } from '../layout/ticketRows.ts'
 import { getFadingClassOfAgent } from './figureParts.tsx'
 import styles from './MesosFigure.module.css'
 import type { MesosFigureProps } from './MesosMasterCard.tsx'
@@ -14,15 +14,15 @@ const TEXT_SIZE = 15
 const TEXT_MARGIN = 10
 
 interface OfferBandProps extends MesosFigureProps {
-  row: OfferTicketRow
+  row: MasterRow
   /** Undefined if the band comes from a grid of agents. */
   agent: AgentShape | undefined
 }
 
-/** The band that carries an agent's free cells into its part of the offer. */
+/** The band that carries an agent's free cells to the master, which offers them. */
 export function OfferBand({ row: { name, box: to, isHighlighted, isLocked }, agent, scene }: OfferBandProps) {
   const place = agent?.place
-  const hasTask = scene.taskCards.some((card) => card.place.name === name && card.launches[0].isForwarded)
+  const hasTask = scene.taskCards.some((card) => card.place.name === name)
   const from = place?.box ?? scene.layout.agentArea
   const [x, y] = [from.x + from.width, place?.middle ?? rectCenter(to).y]
   const [width, height] = [to.x - x, place ? heightOfResourceCells(place.scale) + 8 : 56]

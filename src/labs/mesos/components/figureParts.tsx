@@ -74,7 +74,7 @@ export function MesosHighlightedText({ isHighlighted = true, padding = 3, ...lab
   )
 }
 
-/** Returns the class that lets an agent's card, its band and its row in the ticket recede together. */
+/** Returns the class that lets an agent's card, its band and its row in the master recede together. */
 export const getFadingClassOfAgent = (agent?: AgentShape): string =>
   agent?.isPassedOver ? `${styles.faded} ${styles.passedOver}` : agent?.isFaded ? `${styles.faded}` : ''
 

@@ -3,8 +3,6 @@ import type { MessageRecord } from '../../../engine/record/step.ts'
 import { findByName } from '../../../engine/text/collections.ts'
 import { leadingMasterState } from '../../../protocols/mesos/leader.ts'
 import type { MesosMessage } from '../../../protocols/mesos/messages.ts'
-import { firstTextThatFits } from '../../../scene/graphics/firstTextThatFits.ts'
-import { estimateTextWidth } from '../../../scene/graphics/fitText.ts'
 import {
   type BezierCurve,
   clamp,
@@ -13,7 +11,6 @@ import {
   type PixelRect,
   type Point,
   rectCenter,
-  rectCenteredAt,
 } from '../../../scene/graphics/geometry.ts'
 import {
   candidatePositionsAlongPaths,
@@ -27,17 +24,21 @@ import type { MessageTravelPath } from '../../../scene/graphics/travelPath.ts'
 import type { VisibleMessage } from '../../../scene/visibleMessages.ts'
 import type { FrameworkStylesByName } from '../model/frameworkStyle.ts'
 import { isRoutineMesosMessage } from '../model/mainMoves.ts'
-import type { OfferedPart } from '../model/offersAndLaunches.ts'
 import { listShortMesosMessageLabels } from '../text.ts'
 import type { MesosFrame } from '../typedRun.ts'
-import type { FrameworkShape } from './nodeShapes.ts'
+import type { OfferCardShape } from './offerCards.ts'
 import type { MesosStageLayout } from './stageLayout.ts'
 import type { TaskCardShape } from './taskCards.ts'
 
 /** The places for a message, as fractions of its path from sender to receiver. The first free place is used. */
 const REST_POSITIONS = [0.5, 0.75, 0.25]
+/** The card of an offer leaves only the ends of a path free. */
+const REST_POSITIONS_BESIDE_OFFER = [...REST_POSITIONS, 0.15, 0.85, 0.06, 0.94]
 /** If a path is occupied, a message takes a parallel path at one of these distances. */
 const PATH_OFFSETS = [0, 34, -34, 17, -17, 68, -68]
+
+/** The part of the master's title that lies above its card. */
+const MASTER_TITLE = { width: 80, height: 16 } as const
 
 /** How far a message may reach into the figure's margins. */
 const MESSAGE_OVERHANG = 12
@@ -62,89 +63,23 @@ export function countHiddenAgentMessages(
   return count > MAX_AGENT_MESSAGES ? count : 0
 }
 
-/** A whole arrow between the master and a framework, with a label beside it. */
-export interface OfferArrow {
-  readonly curve: BezierCurve
-  readonly label: string
-  readonly labelBox: PixelRect
-  /** The position in the sequence of offer and reply. It is drawn before the label. */
-  readonly number?: number | undefined
-  /** The reply that the arrow shows. Undefined if the arrow recalls an offer that has arrived. */
-  readonly reply?: VisibleMessage
-}
-
-/**
- * Returns an arrow for each offer that a framework holds, and for each reply whose tasks travel as cards. Such a reply
- * is not drawn halfway along its path, because its cards show its progress.
- */
-export function layOutOfferArrows(
-  frame: MesosFrame,
-  layout: MesosStageLayout,
-  frameworks: readonly FrameworkShape[],
-  offered: ReadonlyMap<string, OfferedPart>,
-  taskCards: readonly TaskCardShape[],
-  identities: FrameworkStylesByName,
-): OfferArrow[] {
-  if (!layout.isWide) return []
-  const arrowAlong = (from: Point, to: Point, label: string, side: 1 | -1): OfferArrow => {
-    const y = (side > 0 ? Math.max(from.y, to.y) : Math.min(from.y, to.y)) + side * 18
-    const labelBox = rectCenteredAt({ x: (from.x + to.x) / 2, y }, estimateTextWidth(label, 14, 'code'), 18)
-    return { curve: curveBetweenColumns(from, to), label, labelBox }
-  }
-  const launches = taskCards.flatMap((card) => card.launches)
-  return frameworks.flatMap(({ name, box, holdsOffer }) => {
-    const reply = launches.find(({ framework, isForwarded }) => framework === name && !isForwarded)
-    const parts = [...offered.values()].filter(({ framework }) => framework === name)
-    const message = reply?.record.message as MesosMessage | undefined
-    const [atMaster, atFramework] = getFrameworkPathEnds(
-      box,
-      message ? listSubjectsOf(message, frame) : parts,
-      layout,
-      0,
-    )
-    if (!reply || !message) return holdsOffer && box.height >= 80 ? arrowAlong(atMaster, atFramework, 'offer', -1) : []
-    const labels = listShortMesosMessageLabels(message, identities, frame)
-    // The offer came first, so its arrow is above the reply.
-    const y = atMaster.y - 30
-    const hasSpaceAbove = atMaster.y === atFramework.y && y - 28 > box.y && parts.length > 0
-    const pickLabel = (texts: string[]) => firstTextThatFits(texts, atFramework.x - atMaster.x - 8, 14, 'code')
-    const isNumbered = hasSpaceAbove && pickLabel([`2. ${labels[0]}`])
-    return [
-      {
-        ...arrowAlong(atFramework, atMaster, pickLabel(labels) ?? 'accept', hasSpaceAbove ? 1 : -1),
-        reply,
-        number: isNumbered ? 2 : undefined,
-      },
-      ...(hasSpaceAbove
-        ? [
-            {
-              ...arrowAlong({ ...atMaster, y }, { ...atFramework, y }, 'offer', -1),
-              number: isNumbered ? 1 : undefined,
-            },
-          ]
-        : []),
-    ]
-  })
-}
-
 /**
  * Lays out the messages in flight. A message has a label only if it matters for the current step and
- * the label fits between the cards. A message that carries a task is a dot at the edge of the task's card, or
- * at the start of its arrow.
+ * the label fits between the cards. A message that carries the card of a task or of an offer is only a hidden dot.
  */
 export function layOutMesosMessages(
   frame: MesosFrame,
   visible: readonly VisibleMessage[],
   layout: MesosStageLayout,
   taskCards: readonly TaskCardShape[],
-  arrows: readonly OfferArrow[],
+  offerCards: readonly OfferCardShape[],
   identities: FrameworkStylesByName,
 ): MessageDrawingModel<MessageTravelPath>[] {
   const { master, frameworks, agents, area } = layout
   const hidesAgentMessages = countHiddenAgentMessages(frame, visible, layout) > 0
   // The message that arrives next gets a label only if the sentence mentions no other message.
   const labeledTone = visible.some(({ look }) => look.tone === 'told') ? 'told' : 'next'
-  const routes = visible.flatMap(({ record, look }): MessageWithCandidatePositions[] => {
+  const routes = visible.flatMap(({ record, look }): MessageWithCandidatePositions<MessageTravelPath>[] => {
     if (hidesAgentMessages && involvesAgent(record, frame)) return []
     const paths = PATH_OFFSETS.flatMap((offset) => getMessagePath(frame, record, layout, offset) ?? [])
     const [path] = paths
@@ -154,19 +89,32 @@ export function layOutMesosMessages(
     // A label must leave both ends of its arrow visible.
     const label = labels.find((text) => messageLabelWidth(text) + 36 < Math.abs(path.to.x - path.from.x))
     const content = { record, look, label: label ?? (labels.at(-1) as string) }
-    const card = taskCards.find(({ launches }) => launches.some((one) => one.isForwarded && one.record === record))
+    const card = taskCards.find(({ launches }) => launches.some((one) => one.record === record))
     const y = card?.place.middle ?? 0
     const toCard = card && curveBetweenColumns({ x: master.x, y }, { x: card.box.x + card.box.width, y })
-    const dotPath = toCard ?? arrows.find(({ reply }) => reply?.record === record)?.curve
+    const offer = offerCards.find((one) => one.message?.record === record)
+    const dotPath = toCard ?? (offer && { corners: offer.stage === 'sent' ? offer.track : offer.track.toReversed() })
     if (dotPath) {
-      const candidates = () => candidatePositionsAlongPaths([dotPath], toCard ? [1, 0.5, 0] : [0.03])
+      const candidates = () => candidatePositionsAlongPaths<MessageTravelPath>([dotPath], toCard ? [1, 0.5, 0] : [0.9])
       return [{ ...content, look: { ...look, isFeatured: undefined }, small: true, candidates, variant: 'onArrow' }]
     }
-    const small = look.tone !== 'lost' && (look.tone !== labeledTone || isRoutineMesosMessage(message))
-    return [{ ...content, small, candidates: () => candidatePositionsAlongPaths(paths, REST_POSITIONS) }]
+    // The label of a task would cover the agent's text on arrival.
+    const needsLabel = look.tone === labeledTone && !isRoutineMesosMessage(message) && message.kind !== 'runTask'
+    const small = look.tone !== 'lost' && !needsLabel
+    const positions = offerCards.length > 0 ? REST_POSITIONS_BESIDE_OFFER : REST_POSITIONS
+    return [{ ...content, small, candidates: () => candidatePositionsAlongPaths(paths, positions) }]
   })
-  const cards = [master, ...frameworks.values(), ...[...agents, ...taskCards].map(({ box }) => box)]
-  const obstacles = [...cards, ...arrows.map(({ labelBox }) => labelBox)]
+  const masterTitle = {
+    x: rectCenter(master).x - MASTER_TITLE.width / 2,
+    y: master.y - MASTER_TITLE.height,
+    ...MASTER_TITLE,
+  }
+  const obstacles = [
+    master,
+    masterTitle,
+    ...frameworks.values(),
+    ...[...agents, ...taskCards, ...offerCards].map(({ box }) => box),
+  ]
   const placed = placeMessages(routes, {
     obstacles: layout.hasRows ? obstacles : [...obstacles, layout.agentArea],
     area: { left: -MESSAGE_OVERHANG, right: area.width + MESSAGE_OVERHANG },

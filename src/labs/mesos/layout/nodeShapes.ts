@@ -71,8 +71,6 @@ export interface FrameworkShape extends MesosNodeAppearance {
   /** Takes the place of a hidden share if the card is too low for `lines`. */
   readonly waiting: readonly string[] | undefined
   readonly hasShareChanged: boolean
-  /** Whether the framework has received an offer and has not answered it yet. */
-  readonly holdsOffer: boolean
   /** The tasks that the user can drag onto an agent, those without a place first. */
   readonly draggableTasks: readonly string[]
 }

@@ -43,6 +43,9 @@ export interface MesosStageLayout {
   readonly frameworkColumn: PixelRect
   readonly frameworkDensity: CardDensity
   readonly master: PixelRect
+  /** The space between the master and the frameworks, in which offers travel. */
+  readonly offerLane: PixelRect
+  readonly offerWidth: number
   /** The small cards of the masters other than the leader, below the leader's card. */
   readonly standbys: ReadonlyMap<string, PixelRect>
   readonly agentArea: PixelRect
@@ -64,14 +67,23 @@ const FRAMEWORK_PITCH_BESIDE_GRID = 100
 const MAX_FRAMEWORK_HEIGHT = 240
 const SHORT_FRAMEWORK_CARD = { maxTasks: 2, height: 160, extraHeight: 44 } as const
 const STANDBY_CARD = { minWidth: 88, height: 40, gap: 8 } as const
-/** The narrowest gaps that hold a task's card and a message's label. */
-const MIN_LANE_WIDTHS = { task: 104, offer: 100 } as const
+/** The narrowest gap that holds a task's card. */
+const MIN_TASK_LANE_WIDTH = 104
 const MIN_FRAMEWORK_SIZE = { width: 88, height: 26 } as const
 const MIN_GRID_CARD_WIDTH = 72
-/** In a narrow figure, offers travel in this gap below the frameworks. */
-const NARROW_OFFER_LANE = 52
+/** In a narrow figure, offers travel below the frameworks. `lines` is the height with one line for each of 3 agents. */
+const OFFER_LANE_HEIGHTS = { min: 60, lines: 94, max: 148 } as const
+/** The height of an agent's card with its executors, including the gap to the next card. */
+const AGENT_PITCH_WITH_EXECUTORS = 86
 const MIN_GRID_HEIGHT = 150
 const ADD_ROW = { height: 36, gap: 16 } as const
+
+/** Divides the height below the frameworks of a narrow figure. The agents keep their executors if they can. */
+function chooseOfferLaneHeight(height: number, agentCount: number, rowsHeight: number): number {
+  const { min, lines, max } = OFFER_LANE_HEIGHTS
+  const spare = height - Math.max(MIN_GRID_HEIGHT, agentCount * AGENT_PITCH_WITH_EXECUTORS)
+  return spare >= min ? Math.min(spare, max) : clamp(height - rowsHeight, min, lines)
+}
 
 /**
  * Lays out the figure as three columns: the agents, the master and the frameworks. Tasks travel in the gap to the left
@@ -101,14 +113,16 @@ export function layOutMesosStage(
   const standbysHeight = standbys.length > 0 ? STANDBY_CARD.height + STANDBY_CARD.gap : 0
   const taskCount = maxOverItems<readonly unknown[]>(tasksAtEnd ?? tasks, ({ length }) => length, 0)
   // Questions need the sizes of the tasks, so the frameworks get a line for each task before the agents get spare height.
-  const sharedHeight = area.height - NARROW_OFFER_LANE - standbysHeight
+  const sharedHeight = area.height - OFFER_LANE_HEIGHTS.min - standbysHeight
   const spareHeight = sharedHeight - (rowsHeight + 30 <= sharedHeight ? rowsHeight : MIN_GRID_HEIGHT)
   const pitchWithSizes = Math.min(heightOfLowestFrameworkCard(taskCount), Math.floor(spareHeight))
   // In the user's own cluster, a card needs space for a task and for the button that adds one.
   const minPitch = canBuild ? 68 : 30
   const frameworkPitch =
-    frameworkRows > 1 ? MIN_FRAMEWORK_SIZE.height : clamp(Math.max(area.height - 324, pitchWithSizes), minPitch, 84)
-  const top = isWide ? HEADING_HEIGHT : frameworkRows * frameworkPitch + NARROW_OFFER_LANE
+    frameworkRows > 1 ? MIN_FRAMEWORK_SIZE.height : clamp(Math.max(area.height - 352, pitchWithSizes), minPitch, 84)
+  const frameworksHeight = frameworkRows * frameworkPitch
+  const laneHeight = chooseOfferLaneHeight(area.height - standbysHeight - frameworksHeight, agents.length, rowsHeight)
+  const top = isWide ? HEADING_HEIGHT : frameworksHeight + laneHeight
   const available = area.height - top - standbysHeight
   const height = Math.min(
     available,
@@ -117,15 +131,15 @@ export function layOutMesosStage(
   const y = area.y + top + (isWide ? (available - height) / 2 : 0)
 
   const frameworkWidth = clamp(0.16 * width, 164, 220)
-  const masterWidth = isWide
-    ? clamp(Math.max(0.21 * width, 0.44 * width - 229), 168, 284)
-    : clamp(0.3 * width, 132, 254)
-  const lanes = { task: clamp(0.3 * width - 190, 120, 220), offer: clamp(0.25 * width - 150, 116, 160) }
-  const cellsWidth = width - frameworkWidth - masterWidth - lanes.task - lanes.offer - 100
+  const masterWidth = isWide ? clamp(0.2 * width, 168, 240) : clamp(0.33 * width, 150, 254)
+  // An offer fits into the master, and into its lane with some distance to travel.
+  const offerWidth = masterWidth - (masterWidth > 160 ? 12 : 0)
+  const laneWidth = offerWidth + clamp(0.1 * width - 46, 44, 84)
+  const widestTaskLane = clamp(0.3 * width - 190, 120, 220)
+  const cellsWidth = width - frameworkWidth - masterWidth - widestTaskLane - laneWidth - 100
   const shortage = isWide ? Math.max(0, widthOfPreferredCells(agents) - cellsWidth) : 0
-  const taskLane = isNarrowBox(area) ? 26 : Math.max(MIN_LANE_WIDTHS.task, lanes.task - shortage / 2)
-  const offerLane = Math.max(MIN_LANE_WIDTHS.offer, lanes.offer - shortage / 2)
-  const right = width - (isWide ? frameworkWidth + offerLane : 0)
+  const taskLane = isNarrowBox(area) ? 26 : Math.max(MIN_TASK_LANE_WIDTH, widestTaskLane - shortage / 2)
+  const right = width - (isWide ? frameworkWidth + laneWidth : 0)
 
   const hasRows = height >= rowsHeight
   // Beside a grid, the master and the frameworks have few lines, so their cards would be mostly empty at full height.
@@ -184,6 +198,10 @@ export function layOutMesosStage(
     frameworkColumn,
     frameworkDensity: chooseFrameworkDensity(frameworkCards, taskCount),
     master,
+    offerLane: isWide
+      ? { ...master, x: right, width: laneWidth }
+      : { x: 0, y: y - laneHeight, width, height: laneHeight },
+    offerWidth,
     standbys: createMap(standbys, (_, i) => standbyBoxes[i] as PixelRect),
     agentArea,
     hasRows,

@@ -25,8 +25,6 @@ export function listLaunchesInFlight(frame: MesosFrame): LaunchInFlight[] {
 export interface OfferedPart extends ResourcesOnAgent {
   readonly framework: string
   readonly reply: OfferReply | undefined
-  /** Whether the last step made the offer. */
-  readonly isNew: boolean
   /** False in the step in which the master receives the reply. */
   readonly isOpen: boolean
 }
@@ -50,8 +48,7 @@ export function getOfferedPartsByAgent(frame: MesosFrame): ReadonlyMap<string, O
           (message?.kind === 'accept' || message?.kind === 'decline') && message.offers.includes(id),
       )
       const isOpen = offers.some((offer) => offer.id === id)
-      const isNew = !earlier.some((offer) => offer.id === id)
-      return isOpen || reply ? parts.map((part) => [part.agent, { ...part, framework, reply, isNew, isOpen }]) : []
+      return isOpen || reply ? parts.map((part) => [part.agent, { ...part, framework, reply, isOpen }]) : []
     }),
   )
 }

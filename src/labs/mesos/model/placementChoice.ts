@@ -32,6 +32,8 @@ export interface PlacementVerdict {
   readonly isChosen: boolean
   /** From the longest version to the shortest. */
   readonly texts: readonly string[]
+  /** The versions of the reason alone, without the tasks. */
+  readonly explanations: readonly string[]
 }
 
 /**
@@ -81,6 +83,21 @@ export function explainPlacementChoice(
   )
 }
 
+/** Says why a framework launches no task on offered resources, if its waiting tasks explain that. */
+export function explainDeclinedResources(
+  { tasks, queue }: Pick<FrameworkState, 'tasks' | 'queue'>,
+  parts: OfferedResourceList,
+): readonly string[] {
+  const waiting = queue.flatMap((name) => tasks[name] ?? [])
+  if (waiting.length === 0) return ['no waiting tasks', 'no tasks']
+  const fitting = waiting.filter((task) => parts.some((part) => resourcesFit(task, part)))
+  if (fitting.length === 0) return ['no task fits', 'too small']
+  const isInputElsewhere = fitting.every(
+    (task) => task.prefers.length > 0 && !parts.some(({ agent }) => task.prefers.includes(agent)),
+  )
+  return isInputElsewhere ? REASONS_AGAINST.noInput.slice(1) : []
+}
+
 function describeVerdict(reason: PlacementVerdict['reason'], labels: readonly string[]): PlacementVerdict {
   const isChosen = reason in REASONS_FOR
   const subjects = [
@@ -92,5 +109,5 @@ function describeVerdict(reason: PlacementVerdict['reason'], labels: readonly st
     ...REASONS[reason].map((text) => `${mark}${subject}: ${text}`),
     `${subject}: ${REASONS[reason].at(-1)}`,
   ])
-  return { reason, isChosen, texts }
+  return { reason, isChosen, texts, explanations: REASONS[reason] }
 }

@@ -9,7 +9,7 @@ import { FigureText } from '../../../ui/marks/FigureText.tsx'
 import { useStateChangeAnimation } from '../../../ui/stage/useStateChangeAnimation.ts'
 import type { QuorumClientShape } from '../layout/clientShapes.ts'
 import type { PastMessageArrowShape } from '../layout/pastMessages.ts'
-import type { QuorumRegionShape } from '../layout/quorumRegions.ts'
+import { DRAG_ARROW_REACH, type QuorumRegionShape } from '../layout/quorumRegions.ts'
 import type { QuorumShapes } from '../layout/quorumShapes.ts'
 import type { QuorumReplicaShape } from '../layout/replicaShapes.ts'
 import styles from './QuorumFigure.module.css'
@@ -134,13 +134,14 @@ function QuorumOverlap({ path, isNew }: QuorumShapes['overlaps'][number]) {
 /** Makes the whole read quorum draggable. Arrows beside its label show that it can move. */
 function ReadQuorumDragHandles({ region: { pathAt, labelBounds } }: { region: QuorumRegionShape }) {
   const { x, y, width } = labelBounds
-  const top = y + labelBounds.height / 2 - 6
+  const middle = y + labelBounds.height / 2
+  const [left, right] = [x - DRAG_ARROW_REACH, x + width + DRAG_ARROW_REACH]
   return (
     <g className={styles.handles} fill="transparent" data-grip="read" data-control>
       <title>Drag the read quorum to other replicas</title>
       <path d={pathAt(1)} />
       <rect {...labelBounds} />
-      <path fill={TONES.message.line} d={`M${x - 7} ${top}l-9 6 9 6zM${x + width + 7} ${top}l9 6-9 6z`} />
+      <path fill={TONES.message.line} d={`M${left} ${middle}l9-6v12zM${right} ${middle}l-9-6v12z`} />
     </g>
   )
 }

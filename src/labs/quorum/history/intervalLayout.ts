@@ -1,7 +1,7 @@
 import { compareNumbers, distinctItems, maxOverItems } from '../../../engine/text/collections.ts'
 import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import { clamp } from '../../../scene/graphics/geometry.ts'
-import { assignRowsToOverlappingBars } from '../../../scene/timeline/gantt.ts'
+import { assignRowsToOverlappingBars } from './overlappingBars.ts'
 
 /** An operation that lasts from one step to another, drawn on the lane of the client that waits for it. */
 export interface OperationTimeInterval {

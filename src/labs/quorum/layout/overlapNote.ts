@@ -6,10 +6,11 @@ import { estimateTextWidth, truncateLabel } from '../../../scene/graphics/fitTex
 import { clamp, type PixelRect, rectCenter, rectCenteredAt } from '../../../scene/graphics/geometry.ts'
 import { readQuorumOf, writeQuorumOf } from '../model/displayedOperations.ts'
 import { findWriteMissedByRead } from '../model/missedPut.ts'
+import { DRAG_ARROW_REACH } from './quorumRegions.ts'
 import type { QuorumDrawingContext } from './replicaShapes.ts'
 import { findClientCard, replicaCellOf } from './stageLayout.ts'
 
-const NOTE = { height: 22, padding: 9, gap: 10, regionPadding: 24, dragHandle: 16 } as const
+const NOTE = { height: 22, padding: 9, gap: 4, regionPadding: 30 } as const
 
 interface OverlapVerdict {
   /** `failed` explains a wrong result, and `neutral` says that the overlap did not decide the result. */
@@ -30,7 +31,7 @@ export function layOutOverlapNote(scene: QuorumDrawingContext, label: PixelRect)
   const towardCenter = x > stageWidth / 2 ? -1 : 1
   // Beside the label, the note lies outside the quorum's region if there is space.
   const card = findClientCard(scene.layout, scene.shown.get?.client ?? '', 'read')
-  const clearedWidths = [(card?.width ?? 0) + 2 * NOTE.regionPadding, label.width + 2 * NOTE.dragHandle, label.width]
+  const clearedWidths = [(card?.width ?? 0) + 2 * NOTE.regionPadding, label.width + 2 * DRAG_ARROW_REACH]
   return clearedWidths
     .flatMap((cleared) => verdict.texts.map((text) => ({ text, cleared })))
     .map(({ text, cleared }) => {

@@ -27,6 +27,8 @@ interface QuorumRegionContent {
 
 /** The space between a card and the sides of the band behind it. */
 const CARD_PADDING = 24
+/** The distance from the label of a draggable quorum to the tip of the arrow on each side. */
+export const DRAG_ARROW_REACH = 16
 
 export function layOutQuorumRegion(card: ClientCardBounds, content: QuorumRegionContent, layout: QuorumStageLayout) {
   const { members, earlier = members, title, size } = content

@@ -69,7 +69,7 @@ interface QuorumTradeoffViewProps {
   onWatch(): void
 }
 
-/** Sliders for N, W and R, the write and read quorums that overlap least, and the benefits and costs of these sizes. */
+/** Sliders for N, W and R, the write and read quorums that overlap least, and the tradeoffs of these sizes. */
 export function QuorumTradeoffView(props: QuorumTradeoffViewProps) {
   const {
     settings,
@@ -173,7 +173,7 @@ function TradeoffPanel({ settings, opensDetails, onChange }: TradeoffPanelProps)
   const [isOpen, setIsOpen] = useState(opensDetails)
   const metric = quorumMetricById(settings.figure)
   return (
-    <aside className={styles.panel} aria-label="Benefits and costs">
+    <aside className={styles.panel} aria-label="Tradeoffs">
       <QuorumTradeoffQuestions system={settings} />
       <section className={styles.map}>
         <h2>{metric.name} for each W and R</h2>

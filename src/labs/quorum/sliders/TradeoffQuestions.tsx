@@ -12,18 +12,17 @@ import {
 import styles from './TradeoffQuestions.module.css'
 import { computeQuorumTradeoffs } from './tradeoffs.ts'
 
-/** Four questions about the benefits and costs of N, W and R. They keep their positions while a slider moves. */
+/** Four questions about the tradeoffs of N, W and R. They keep their positions while a slider moves. */
 export function QuorumTradeoffQuestions({ system }: { system: QuorumSizesAndLostDisks }) {
   const { n, w, r } = system
   const tradeoffs = computeQuorumTradeoffs(system)
-  const { staleChance, toleratedFailures, awaitedReply, canBothSidesWrite } = tradeoffs
+  const { staleChance, toleratedFailures, awaitedReply, askedReplicas, canBothSidesWrite } = tradeoffs
   const operations = [
     { kind: 'write', letter: 'W', pictogram: { n, size: w, tone: 'key' } },
     { kind: 'read', letter: 'R', pictogram: { n, size: r, tone: 'message' } },
   ] as const
   return (
     <div className={styles.questions}>
-      <h2 data-aside>Benefits</h2>
       <Question id="stale" text="Can a read be stale?">
         <Answer value={staleChance > 0 ? 'Yes' : 'No'} isRisk={staleChance > 0}>
           {formatWholePercent(staleChance)} of random reads
@@ -43,16 +42,18 @@ export function QuorumTradeoffQuestions({ system }: { system: QuorumSizesAndLost
           </div>
         ))}
       </Question>
-      <h2 data-aside>Costs</h2>
       <Question id="wait" text="Which reply must the client wait for?">
         {operations.map(({ kind, pictogram }) => (
           <div key={kind}>
             <Answer value={formatOrdinal(awaitedReply[kind])}>
-              <span data-aside>{n > 1 && `fastest of ${n}`}</span> for a {kind}
+              of {askedReplicas[kind]} for a {kind}
             </Answer>
-            <AwaitedReplyPictogram {...pictogram} />
+            <AwaitedReplyPictogram {...pictogram} n={askedReplicas[kind]} />
           </div>
         ))}
+        <p className={styles.reason} data-aside>
+          Here, a write goes to N replicas, and a read to only R.
+        </p>
       </Question>
       <Question id="partition" text="Can both sides of a partition accept writes?">
         <div className={styles.twoLines}>
@@ -72,7 +73,7 @@ export function QuorumTradeoffQuestions({ system }: { system: QuorumSizesAndLost
 function Question({ id, text, children }: { id: string; text: string; children: ReactNode }) {
   return (
     <section className={styles.question} data-tradeoff={id}>
-      <h3>{text}</h3>
+      <h2>{text}</h2>
       {children}
     </section>
   )

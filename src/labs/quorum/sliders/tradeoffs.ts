@@ -17,6 +17,8 @@ export function computeQuorumTradeoffs({ n, w, r, lost }: QuorumSizesAndLostDisk
     /** A stale read quorum consists only of replicas that lack the new value. */
     readQuorums: { all: binomialCoefficient(n, r), stale: binomialCoefficient(n - w + lost, r) },
     toleratedFailures: { write: countToleratedFailures(n, w), read: countToleratedFailures(n, r) },
+    /** The run sends a read only to the chosen read quorum. Other replicas are asked after a timeout. */
+    askedReplicas: { write: n, read: r },
     /** The rank of the reply that completes the quorum, where 1 is the fastest reply. */
     awaitedReply: { write: w, read: r },
     canBothSidesWrite: w <= largestMinorityWriteQuorum(n),

@@ -54,12 +54,3 @@ function updateDetection(
 /** Returns the step if it is at or before the cursor. */
 export const stepIfAtOrBeforeCursor = (step: Step | undefined, cursor: number): Step | undefined =>
   step !== undefined && step.index <= cursor ? step : undefined
-
-export const isOutageUndetected = (
-  { crashStep, recoveryStep, detectionSteps }: MachineOutage,
-  layer: CombinedSystemsLayer,
-  cursor: number,
-): boolean =>
-  crashStep.index <= cursor &&
-  !stepIfAtOrBeforeCursor(recoveryStep, cursor) &&
-  !stepIfAtOrBeforeCursor(detectionSteps.get(layer), cursor)

@@ -40,7 +40,6 @@ export const SINGLE_LAYER_VIEWS: readonly StackLayerView[] = COMBINED_SYSTEMS_LA
     hidden: namesOfItems(combinedSystemsProperties.properties).filter(
       (name) => name !== HEALTH_PROPERTY_NAME_BY_LAYER[id] && name !== alsoChecks,
     ),
-    hasBars: id === 'mapreduce',
     all: () => SINGLE_LAYER_VIEWS,
     project: createLayerRunExtractor(id),
     actionsAt: (node, whole) => actionsAt(SUBPROTOCOLS_BY_NAME[lab].toGlobal(node), whole),

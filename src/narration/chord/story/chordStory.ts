@@ -22,7 +22,12 @@ import { findChordProblemsAtEndOfRun } from '../stuckWork.ts'
 import { type FinishedChordRun, surveyChordRun } from './chordRun.ts'
 import { chooseJoinKeySteps } from './joinKeySteps.ts'
 import { measureChordJoins } from './joinValues.ts'
-import { measureChordFingers, measureChordSuccessRate, measureSecondChordAnswers } from './lookupValues.ts'
+import {
+  measureChordFingers,
+  measureChordSuccessRate,
+  measureSecondChordAnswers,
+  measureStaleChordFingers,
+} from './lookupValues.ts'
 import { measureChordRing, measureOutdatedChordPointers } from './ringValues.ts'
 import { measureMachineLoad, measureMisplacedChordKeys, measureMovedChordKeys } from './storageValues.ts'
 
@@ -106,6 +111,7 @@ function measureChordOutcome(run: FinishedChordRun, invariants: readonly StoryVa
     ...results,
     ...measureDhtGuarantees(run, rules),
     ...costs,
+    ...measureStaleChordFingers(survey),
     ...measureChordSuccessRate(run),
     ...measureMovedChordKeys(survey),
     ...measureDhtReplicas(run, run.scenario.config.replicas),

@@ -7,6 +7,7 @@ import { dhtNodeInSentence as node, dhtNodeAtSentenceStart as subject } from '..
 import { listMembershipChanges, verbOfDhtStep } from '../../dht/story/dhtRun.ts'
 import { changedValueInSentence, say } from '../../sentence.ts'
 import type { StoryStep } from '../../story/labStory.ts'
+import { findEndOfHandover } from '../keyHandover.ts'
 import { formatKeysForSentence } from '../phrases.ts'
 import type { FinishedChordRun } from './chordRun.ts'
 
@@ -54,7 +55,7 @@ function describeStages(steps: readonly ChordStep[], id: DhtId): StoryStep[] {
     findAdoption('predecessor', 'notify'),
     findAdoption('successor', 'predecessor', 'successors'),
   ]
-  const stage = (step: ChordStep, label: string, headline: Sentence): StoryStep => ({
+  const stage = (step: Pick<ChordStep, 'index'>, label: string, headline: Sentence): StoryStep => ({
     step: step.index,
     label,
     headline,
@@ -73,7 +74,7 @@ function describeStages(steps: readonly ChordStep[], id: DhtId): StoryStep[] {
       ),
     notified &&
       stage(
-        notified,
+        { index: findEndOfHandover(steps, notified.index) },
         'Notify',
         say`After a notify message from ${node(id)}, ${node(notified.node as DhtId)} ${describeChange('predecessor', notified.before?.predecessor, id)}.${describeKeyTransfer(notified, id)}`,
       ),

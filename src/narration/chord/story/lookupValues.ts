@@ -1,12 +1,14 @@
 // The values about lookups that only Chord has.
 
+import { sum } from 'd3-array'
 import { isNodeUp } from '../../../engine/kernel/world.ts'
 import type { Step } from '../../../engine/record/step.ts'
 import { appendToGroup, distinctItems } from '../../../engine/text/collections.ts'
 import { formatLookupSuccessRate, measureChordLookups } from '../../../protocols/chord/checks/lookupStatistics.ts'
 import { type ChordMessage, formatChordMessageLabel } from '../../../protocols/chord/messages.ts'
+import { fingerStart } from '../../../protocols/chord/node/fixFingers.ts'
 import { chordSettingsOf } from '../../../protocols/chord/settings.ts'
-import type { DhtId } from '../../../protocols/dht/identifiers.ts'
+import { type DhtId, findKeyOwner } from '../../../protocols/dht/identifiers.ts'
 import { dhtNodeInSentence as node } from '../../dht/sentences.ts'
 import {
   chooseDhtLoss,
@@ -26,7 +28,7 @@ import type { ChordRunSurvey, FinishedChordRun } from './chordRun.ts'
 
 /** Measures the finger table of each live node for which an action has started fix_fingers(). */
 export function measureChordFingers({ run, rules }: ChordRunSurvey): DhtValue[] {
-  const { bits } = run.scenario.config
+  const { bits, joinedNode } = run.scenario.config
   return listLatestDhtCommands(run, 'fixFingers')
     .filter(({ action: index, node: id }) => {
       // An automatic repair belongs to the join or the recovery before it.
@@ -41,6 +43,8 @@ export function measureChordFingers({ run, rules }: ChordRunSurvey): DhtValue[] 
         label: `Fingers of node ${id}`,
         reading: countReading(count, bits),
         isBad: count < bits,
+        // A full table can still be stale, which `measureStaleChordFingers` tells.
+        isDetail: count === bits && joinedNode !== undefined,
         about: 'stuckWork',
         request: start.action,
         explain(causes) {
@@ -55,6 +59,26 @@ export function measureChordFingers({ run, rules }: ChordRunSurvey): DhtValue[] 
         },
       }
     })
+}
+
+/** In a run that starts with stale fingers, counts those that do not point to the owner of their start. */
+export function measureStaleChordFingers({ run, members, states }: ChordRunSurvey): DhtValue[] {
+  const { bits, joinedNode } = run.scenario.config
+  if (joinedNode === undefined) return []
+  const count = sum(members, (id) =>
+    sum(states.get(id)?.fingers ?? [], (finger, i) =>
+      Number(finger !== findKeyOwner(fingerStart(id, i, 2 ** bits), members)),
+    ),
+  )
+  const outcome = count === 0 ? 'No finger is stale' : `${count === 1 ? '1 finger is' : `${count} fingers are`} stale`
+  return [
+    {
+      id: 'staleFingers',
+      label: 'Stale fingers',
+      reading: countReading(count),
+      explain: () => ({ kind: 'staleFingers', outcome, show: { allFingers: true } }),
+    },
+  ]
 }
 
 /** A duplicate, or a timeout on a slow node, lets a request continue on two paths. */

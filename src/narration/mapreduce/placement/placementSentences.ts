@@ -13,10 +13,24 @@ const SKIP_PHRASES: Readonly<Record<SkipReason, readonly [singular: string, plur
   tried: ['has already tried this task', 'have already tried this task', 'had already tried this task'],
 }
 
+const PASSED_OVER_LABELS: Readonly<Record<SkipReason, string>> = { busy: 'busy', dead: 'dead', tried: 'already tried' }
+const MAX_NAMED_WORKERS = 3
+
+/** Returns a text such as "idle; w1, w2 busy", which tells the idle workers of several reducers apart. */
+function formatReasonForIdleWorker(passedOver: TaskPlacement['passedOver']): string {
+  if (passedOver.length === 0) return 'first idle worker'
+  const clauses = Object.entries(PASSED_OVER_LABELS).flatMap(([name, label]) => {
+    const workers = passedOver.filter(({ reason }) => reason === name).map(({ worker }) => worker)
+    if (workers.length === 0) return []
+    return `${workers.length > MAX_NAMED_WORKERS ? count(workers.length, 'worker') : workers.join(', ')} ${label}`
+  })
+  return ['idle', ...clauses].join('; ')
+}
+
 /** Returns the few words that travel with a task. */
-export function formatReasonForWorker({ read, task, worker, runningTasks, byUser }: TaskPlacement): string {
+export function formatReasonForWorker({ read, task, worker, runningTasks, passedOver, byUser }: TaskPlacement): string {
   if (byUser) return 'your choice'
-  if (read === undefined) return runningTasks === 0 ? 'first idle worker' : 'fewest running tasks'
+  if (read === undefined) return runningTasks === 0 ? formatReasonForIdleWorker(passedOver) : 'fewest running tasks'
   return {
     local: `${worker} stores split ${task}`,
     newReplica: 'has a new replica',
@@ -88,7 +102,7 @@ export function explainPlacements(all: readonly TaskPlacement[], waiting = 0): S
   if (byUser) return describeUserPlacement(byUser)
   if (first.previous) return explainRepeatedPlacement(first, first.previous)
   if (first.kind === 'reduce')
-    return say`A reducer ${mark('cannot move to its data')}, because it fetches from every map task. So ${placements.length + waiting > 1 ? 'each' : 'the'} reducer goes to ${placements.every(({ runningTasks }) => runningTasks === 0) ? 'the first idle worker' : 'the free worker with the fewest running tasks'}.`
+    return say`A reducer ${mark('cannot move to its data')}, because it fetches from every map task. So ${placements.length + waiting > 1 ? 'each' : 'the'} reducer goes to ${placements.every(({ runningTasks }) => runningTasks === 0) ? 'the next idle worker' : 'the free worker with the fewest running tasks'}.`
   if (placements.length === 1) return explainMapPlacement(first)
   const remote = placements.filter(isRemoteRead)
   const local = placements.length - remote.length

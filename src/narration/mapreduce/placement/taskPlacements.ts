@@ -40,6 +40,8 @@ export interface TaskPlacement {
   readonly hasNewReplicas: boolean
   /** The number of tasks that the worker was running when the master chose it. */
   readonly runningTasks: number
+  /** For a reducer on an idle worker, the workers that come earlier in the master's list and so would win a tie. */
+  readonly passedOver: TaskPlacement['skipped']
   /** For a read that is not local, the workers with a replica. */
   readonly skipped: readonly { readonly worker: string; readonly reason: SkipReason }[]
 }
@@ -73,7 +75,6 @@ function describeAssignment(
   const older = attempts.slice(earlier, message.attempt)
   const split = message.kind === 'assignMap' && attempt.locality !== 'node' ? message.split : undefined
   const hosts = split?.hosts ?? []
-  const tracked = after.workers[attempt.worker]
   const newReplicas = split
     ? listReplicas(recording.frame(assignment.sentStep), split).filter((name) => !hosts.includes(name))
     : []
@@ -82,6 +83,12 @@ function describeAssignment(
     attempt.masterChoice === undefined
       ? undefined
       : findUserPlacement(recording.frame(assignment.sentStep), job, message.task, attempt)
+  const countRunningTasks = (worker: string) => {
+    const { maps = [], reduces = [] } = after.workers[worker] ?? {}
+    return listEarlierAttempts(job, id, [...maps, ...reduces]).length
+  }
+  const runningTasks = countRunningTasks(attempt.worker)
+  const names = kind === 'reduce' && runningTasks === 0 ? Object.keys(after.workers) : []
   return {
     id,
     kind,
@@ -94,7 +101,11 @@ function describeAssignment(
     read: isNewReplica ? 'newReplica' : classifyRead(after, attempt),
     byUser: byUser && isNewReplica ? { ...byUser, isLocal: true } : byUser,
     hasNewReplicas: newReplicas.length > 0,
-    runningTasks: listEarlierAttempts(job, id, [...(tracked?.maps ?? []), ...(tracked?.reduces ?? [])]).length,
+    runningTasks,
+    passedOver: names.slice(0, names.indexOf(attempt.worker)).map((worker) => ({
+      worker,
+      reason: !after.workers[worker]?.alive ? 'dead' : countRunningTasks(worker) > 0 ? 'busy' : 'tried',
+    })),
     skipped: (attempt.masterChoice === undefined ? hosts : []).map((worker) => ({
       worker,
       reason: findSkipReason(after, job, id, worker),

@@ -155,6 +155,13 @@ function listMapTasksLostUnnoticed({ recording }: FinishedJobRun, step: number) 
   })
 }
 
+function hasFetchedBeforeMapsDone({ recording }: FinishedJobRun): boolean {
+  const mapsDone = filterByKind(recording.milestones, 'mapsDone')[0]?.step ?? 0
+  return recording.messages.some(
+    ({ message, sentStep }) => sentStep < mapsDone && (message as MapReduceMessage).kind === 'fetch',
+  )
+}
+
 function describeMilestone(
   run: FinishedJobRun,
   { kind, args: [subject = ''], step, label }: RecordedMilestone,
@@ -214,14 +221,12 @@ function describeMilestone(
           : say`${mark('Every map task is done')}, so the job will emit no further pairs.`
       return { ...at(headline), subjects: { parts: lost.flatMap(({ task }) => partsOfMapTask(task)) } }
     }
-    case 'shuffleDone':
-      return {
-        ...at(
-          say`A reducer may fetch while map tasks still run. Only ${mark('its reduce calls wait at the barrier')}, until it has the output of every map task.`,
-          'Barrier',
-        ),
-        subjects: { parts: ['barrier'] },
-      }
+    case 'shuffleDone': {
+      const headline = hasFetchedBeforeMapsDone(run)
+        ? say`Fetching began while map tasks still ran. Only ${mark('the reduce calls waited at the barrier')}, until their reducer had the output of every map task.`
+        : say`${mark('Reduce waits at the barrier')} until its input is complete. Now every reducer has the output of every map task, so no value is missing.`
+      return { ...at(headline, 'Barrier'), subjects: { parts: ['barrier'] } }
+    }
     default: {
       const { job, keys } = summarizeJobRun({ ...run, end: run.recording.frame(step) })
       const example = formatExampleOfOutput(keys[0])

@@ -1,9 +1,10 @@
 import { kindOfHandlerInput } from '../../../engine/run/stableNamesOfSteps.ts'
-import type { ProblemField } from '../../definition.ts'
+import type { ProblemField, ProblemFieldReader } from '../../definition.ts'
 import type { SystemLesson } from '../../system.ts'
 import { createChordExercise } from '../chordExercise.ts'
 import { joinPointerKeySteps } from '../exerciseKeySteps.ts'
 import { joinForm } from '../joinProblem.ts'
+import type { ChordJoinQuestion } from '../joinTask.ts'
 import { proposeJoin } from '../proposals.ts'
 import { lastNodeBefore, type PracticeRing } from '../ring.ts'
 import { formatKeysBriefly } from '../ringText.ts'
@@ -11,15 +12,19 @@ import { type ChordJoinOrFailureAnswer, solveChordExercise } from '../solveExerc
 import { DEFAULT_ROUTING_RULE, requireNodes } from './lessonFields.ts'
 import { createLessonScenario } from './lessonScenario.ts'
 
+export function readLessonJoin(system: PracticeRing, fields: ProblemFieldReader): ChordJoinQuestion {
+  requireNodes(system, fields, 2, 'so that the new node can join between two nodes')
+  if (system.nodes.length === 2 ** system.bits)
+    fields.refuse('m', 'Every identifier has a node, so no node can join. Increase m.')
+  return joinForm.parse(fields)
+}
+
 export const joinLesson: SystemLesson<PracticeRing> = {
   fields: { joins: joinForm.fields.joins as ProblemField },
   example: DEFAULT_ROUTING_RULE,
   propose: proposeJoin,
   createScenario(system, fields) {
-    requireNodes(system, fields, 2, 'so that the new node can join between two nodes')
-    if (system.nodes.length === 2 ** system.bits)
-      fields.refuse('m', 'Every identifier has a node, so no node can join. Increase m.')
-    const { joining: node, ...ring } = joinForm.parse(fields)
+    const { joining: node, ...ring } = readLessonJoin(system, fields)
     const answer = solveChordExercise(createChordExercise(ring, { kind: 'join', node }))
       .answer as ChordJoinOrFailureAnswer
     const { predecessor, successor, movedKeys } = answer

@@ -39,8 +39,9 @@ export function createLessonScenario(ring: PracticeRing, script: LessonScript): 
   const recorder = new Recorder(narratedChordProtocol, readProblemScenario(narratedChordProtocol, document))
   recorder.advance(Number.POSITIVE_INFINITY)
   const keySteps = nameKeySteps(script.narrate(recorder.recording), recorder.recording)
-  if (ring.rule === 'successor') return { ...document, beats: keySteps }
-  // These lessons are not about fingers, and a finger table would take the place of the nodes' cards.
+  if (ring.rule === 'successor' || keySteps.some(({ show }) => show?.allFingers))
+    return { ...document, beats: keySteps }
+  // The other lessons are not about fingers, and a finger table would take the place of the nodes' cards.
   return { ...document, beats: keySteps.map((keyStep) => ({ ...keyStep, show: { fingers: false, ...keyStep.show } })) }
 }
 

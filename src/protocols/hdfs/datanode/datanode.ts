@@ -54,6 +54,7 @@ function forward(
 export function onPipelineAck(
   d: Datanode,
   { block, replicas, failed }: HdfsMessageOf<'stored'>,
+  { isHdfsOnly }: MapReduceSettings,
   ctx: MapReduceContext,
 ): void {
   const relay = d.relays[block]
@@ -61,7 +62,7 @@ export function onPipelineAck(
   const { route, at } = relay
   clearRelay(d, block, ctx)
   const missing = failed === null ? route.slice(at + 1).filter((name) => !replicas.includes(name as string)) : [failed]
-  ctx.note?.({ kind: 'pipelineAnswered', block, missing })
+  ctx.note?.({ kind: 'pipelineAnswered', block, missing, isHdfsOnly })
   acknowledge(block, relay, replicas, failed, ctx)
 }
 

@@ -74,7 +74,7 @@ export function mapReduceWorkerRole(settings: MapReduceSettings): MapReduceRole<
         case 'read':
           return serveBlockRead(w, message, from, ctx)
         case 'stored':
-          if (message.at > 0) return onPipelineAck(w, message, ctx)
+          if (message.at > 0) return onPipelineAck(w, message, settings, ctx)
           return updateOutputWrite(w, message, settings, ctx)
         case 'allocated':
         case 'completed':

@@ -2,7 +2,7 @@ import { ChevronDown, X } from 'lucide-react'
 import { DropdownMenu } from 'radix-ui'
 import { useLayoutEffect, useRef } from 'react'
 import type { Address } from '../../../engine/kernel/role.ts'
-import { overlapArea, type PixelRect, type Point, padRect } from '../../../scene/graphics/geometry.ts'
+import { distance, type PixelRect, type Point, padRect, rectsOverlap } from '../../../scene/graphics/geometry.ts'
 import { holdClock } from '../../../store/clock/clockState.ts'
 import { BREAKPOINTS } from '../../breakpoints.ts'
 import { getCssZoom, getElementRectInViewport } from '../../dom/cssZoom.ts'
@@ -10,8 +10,8 @@ import { listenToWindow } from '../../dom/listenToWindow.ts'
 import { useMediaQuery } from '../../hooks/useMediaQuery.ts'
 import { isCrashMenuItem, MenuContent, type MenuItem, MenuItemRows } from '../../menus/ContextMenu.tsx'
 import type { StageState } from '../useStage.ts'
-import { measureObstacles, measureSelectedNode } from './measureObstacles.ts'
-import { isBeside, placeBeside } from './placeBeside.ts'
+import { measureObstacles, measureSelectedNode, measureSiblings } from './measureObstacles.ts'
+import { findLeaderLine, isBeside, placeBeside } from './placeBeside.ts'
 import styles from './SelectionActions.module.css'
 import { useCloseSelectionActions } from './useCloseSelectionActions.ts'
 import { useToolbarKeys } from './useToolbarKeys.ts'
@@ -120,10 +120,11 @@ function placeSheet(sheet: Element, figure: Element): Point {
   return { x: 0, y: Math.min(getElementRectInViewport(area).bottom, lowest) }
 }
 
-function placeButtons(bar: Element, figure: Element, node: Address, clicked: Point | undefined): Point {
+function placeButtons(bar: HTMLElement, figure: Element, node: Address, clicked: Point | undefined): Point {
   const anchor = measureSelectedNode(figure, node, clicked)
   const bounds = padRect(getElementRectInViewport(figure), -STAGE_MARGIN)
-  const obstacles = measureObstacles(figure.parentElement ?? figure, bar)
+  const siblings = measureSiblings(figure, anchor)
+  const obstacles = [...measureObstacles(figure.parentElement ?? figure, bar), ...siblings]
   const arrange = ({ isColumn, isDistant }: Arrangement) => {
     bar.toggleAttribute('data-column', isColumn)
     bar.toggleAttribute('data-distant', isDistant)
@@ -134,22 +135,24 @@ function placeButtons(bar: Element, figure: Element, node: Address, clicked: Poi
   }
   const placeAs = (isColumn: boolean) => {
     const withoutTitle = tryArrangement({ isColumn, isDistant: false })
-    const isClear = isBeside(withoutTitle.box, anchor) && !liesInOtherNode(withoutTitle.box, figure, node)
+    const isClear = isBeside(withoutTitle.box, anchor) && !siblings.some((one) => rectsOverlap(one, withoutTitle.box))
     return isClear ? withoutTitle : tryArrangement({ isColumn, isDistant: true })
   }
   const row = placeAs(false)
   const column = row.cost > COLUMN_COST ? placeAs(true) : undefined
   const best = column && column.cost + COLUMN_COST < row.cost ? column : row
   arrange(best)
+  pointAt(bar, best.box, anchor)
   return best.box
 }
 
-/** Buttons inside the box of another node would seem to belong to that node. */
-function liesInOtherNode(box: PixelRect, figure: Element, node: Address): boolean {
-  const selected = `[data-node="${CSS.escape(String(node))}"]`
-  return [...figure.querySelectorAll('[data-node]')]
-    .filter((shape) => !shape.closest(selected) && !shape.querySelector(selected))
-    .some((shape) => overlapArea(box, getElementRectInViewport(shape)) > 0.75 * box.width * box.height)
+/** Draws a line from the buttons to their node. The style sheet reads these properties. */
+function pointAt(bar: HTMLElement, box: PixelRect, anchor: PixelRect): void {
+  const [{ from, to }, zoom] = [findLeaderLine(box, anchor), getCssZoom(bar)]
+  bar.style.setProperty('--leader-x', `${(from.x - box.x) / zoom}px`)
+  bar.style.setProperty('--leader-y', `${(from.y - box.y) / zoom}px`)
+  bar.style.setProperty('--leader-length', `${distance(from, to) / zoom}px`)
+  bar.style.setProperty('--leader-angle', `${Math.atan2(to.y - from.y, to.x - from.x)}rad`)
 }
 
 /** Moves an element to a point in viewport pixels, whichever ancestor it is positioned in. */

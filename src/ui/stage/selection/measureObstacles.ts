@@ -12,7 +12,7 @@ import { getElementRectInViewport } from '../../dom/cssZoom.ts'
 import { findMainShape } from '../overlays/measureFigure.ts'
 import type { WeightedObstacle } from './placeBeside.ts'
 
-const WEIGHTS = { text: 10, line: 6, node: 3, card: 3, shape: 0.15 }
+const WEIGHTS = { text: 10, line: 6, node: 3, sibling: 3, card: 3, shape: 0.15 }
 /** A larger node, in square pixels, is a frame that is mostly empty. Its texts and shapes count separately. */
 const MAX_SOLID_NODE_AREA = 8000
 /** A line counts as a row of squares of this size, in pixels. */
@@ -36,6 +36,16 @@ export function measureSelectedNode(figure: Element, node: Address, clicked: Poi
     ? least(rects, (rect) => (rectContains(rect, clicked) ? 0 : distance(rectCenter(rect), clicked)))
     : rects[0]
   return nearest ?? rectCenteredAt(clicked ?? rectCenter(measure(figure)), 2 * LINE_SAMPLE_SIZE)
+}
+
+/**
+ * Returns the nodes that lie neither around nor inside the selected node, in viewport pixels. Buttons on such a node
+ * would seem to belong to it, even where it is empty.
+ */
+export function measureSiblings(figure: Element, selected: PixelRect): WeightedObstacle[] {
+  return [...figure.querySelectorAll('[data-node]')]
+    .map((node) => ({ ...measure(findMainShape(node)), weight: WEIGHTS.sibling }))
+    .filter((rect) => !rectContains(rect, rectCenter(selected)) && !rectContains(selected, rectCenter(rect)))
 }
 
 /** Returns the texts, nodes, lines and cards of a stage in viewport pixels, except for those inside `ignored`. */

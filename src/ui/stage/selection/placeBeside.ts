@@ -1,11 +1,15 @@
-import { least, range, sum } from 'd3-array'
+import { range, sort, sum } from 'd3-array'
 import type { Size } from '../../../scene/graphics/figureSpace.ts'
 import {
   clamp,
+  distance,
+  interpolatePoints,
   overlapArea,
   type PixelRect,
+  type Point,
   padRect,
   rectCenter,
+  rectCenteredAt,
   rectsOverlap,
 } from '../../../scene/graphics/geometry.ts'
 
@@ -16,6 +20,8 @@ export interface WeightedObstacle extends PixelRect {
 
 const ANCHOR_GAP = 12
 const OBSTACLE_GAP = 4
+/** The line to the anchor counts as a strip of this width, because it spoils the whole word that it crosses. */
+const LEADER_WIDTH = 20
 const ANCHOR_WEIGHT = 40
 /** The costs of one pixel between the box and its anchor, and of one pixel of misalignment. */
 const [GAP_COST, MISALIGNMENT_COST] = [24, 4]
@@ -57,11 +63,39 @@ export function placeBeside(
       return { box, cost: covered + away }
     })
   })
-  return least(candidates, ({ cost }) => cost) as Placement
+  let best: Placement = { box: anchor, cost: Infinity }
+  // The line is slow to measure and only adds to the cost, so the search ends early.
+  for (const { box, cost } of sort(candidates, (candidate) => candidate.cost)) {
+    if (cost >= best.cost) break
+    const total = cost + measureLeaderCost(box, anchor, obstacles)
+    if (total < best.cost) best = { box, cost: total }
+  }
+  return best
+}
+
+/** The line from a box to its anchor would strike through a label between them. */
+function measureLeaderCost(box: PixelRect, anchor: PixelRect, obstacles: readonly WeightedObstacle[]): number {
+  const { from, to } = findLeaderLine(box, anchor)
+  const length = distance(from, to)
+  return sum(range(ANCHOR_GAP, length, LEADER_WIDTH), (along) => {
+    const piece = rectCenteredAt(interpolatePoints(to, from, along / length), LEADER_WIDTH)
+    return sum(obstacles, (obstacle) => obstacle.weight * overlapArea(piece, obstacle))
+  })
 }
 
 /** Whether a box is so close to its anchor that it cannot seem to belong to anything else. */
 export const isBeside = (box: PixelRect, anchor: PixelRect): boolean => measureGap(box, anchor) <= 2 * ANCHOR_GAP
+
+/** Returns a shortest line from a box to its anchor, as close to the anchor's center as possible. */
+export function findLeaderLine(box: PixelRect, anchor: PixelRect): { from: Point; to: Point } {
+  const from = findNearestPoint(box, rectCenter(anchor))
+  return { from, to: findNearestPoint(anchor, from) }
+}
+
+const findNearestPoint = ({ x, y, width, height }: PixelRect, point: Point): Point => ({
+  x: clamp(point.x, x, x + width),
+  y: clamp(point.y, y, y + height),
+})
 
 function measureGap(a: PixelRect, b: PixelRect): number {
   const x = Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width)

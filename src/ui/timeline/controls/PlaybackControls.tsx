@@ -1,11 +1,9 @@
 import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react'
 import { memo } from 'react'
-import { isOnClock, useClock } from '../../../store/clock/clockState.ts'
-import { toggleClock } from '../../../store/clock/toggleClock.ts'
+import { stepThroughOpenedStep } from '../../../store/player/openedStep.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { closeSummaryOrStepBack, showSummary, useIsSummaryOffered } from '../../../store/summary.ts'
 import { IconButton } from '../../controls/IconButton.tsx'
-import { usePrefersReducedMotion } from '../../hooks/usePrefersReducedMotion.ts'
 import { registerNextButtonSlot } from './nextButtonSlot.ts'
 import styles from './PlaybackControls.module.css'
 
@@ -24,11 +22,7 @@ export const PlaybackControls = memo(function PlaybackControls({
   /** Whether there is no later step to move to. */
   atLastStop: boolean
 }) {
-  const isMotionReduced = usePrefersReducedMotion()
-  // With the Messages drawer, these buttons take the place of the clock's own.
-  const isClock = useClock(isOnClock) && !isMotionReduced
-  const isClockPlaying = useClock(({ isPaused }) => isClock && !isPaused && !atLastStop)
-  const playing = usePlayer((player) => player.playing) || isClockPlaying
+  const playing = usePlayer((player) => player.playing)
   const offersSummary = useIsSummaryOffered()
   const { forward, toggle } = usePlayer.getState()
   return (
@@ -38,7 +32,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         label="Step back"
         shortcut="←"
         disabled={atStart}
-        onClick={closeSummaryOrStepBack}
+        onClick={() => stepThroughOpenedStep(-1) || closeSummaryOrStepBack()}
       >
         {BACK_ICON}
       </IconButton>
@@ -48,7 +42,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         aria-label={playing ? 'Pause' : 'Play'}
         title={playing ? 'Pause (Space)' : atLastStop ? 'Play from the start (Space)' : 'Play (Space)'}
         disabled={atStart && atLastStop}
-        onClick={isClock ? toggleClock : toggle}
+        onClick={toggle}
       >
         {playing ? PAUSE_ICON : PLAY_ICON}
       </button>
@@ -59,7 +53,7 @@ export const PlaybackControls = memo(function PlaybackControls({
         title={offersSummary ? 'Show the summary' : 'Next step (→)'}
         data-next-step
         disabled={atLastStop && !offersSummary}
-        onClick={offersSummary ? showSummary : forward}
+        onClick={offersSummary ? showSummary : () => stepThroughOpenedStep(1) || forward()}
       >
         {offersSummary ? 'Summary' : 'Next'}
         {offersSummary || NEXT_ICON}

@@ -1,3 +1,4 @@
+import type { MessageRecord } from '../../../engine/record/step.ts'
 import { distinctItems } from '../../../engine/text/collections.ts'
 import { formatStepNumber } from '../../../scene/stepNumber.ts'
 import { hasKeySteps, keyStepsOfRun } from '../../../store/player/keySteps.ts'
@@ -30,4 +31,12 @@ export function getStepCounterText(opened: LoadedRun, mode: SteppingMode, step: 
   const total = Math.max(stops, isWaiting ? (opened.scenario.beats?.length ?? 0) : 0)
   if (keySteps.includes(step)) return { position: `Step ${reached}`, total: `of ${total}` }
   return { position: reached === 0 ? 'Before step 1' : `After step ${reached}` }
+}
+
+/** Formats the position within an opened step. Messages that a node sends at once are counted together. */
+export function formatMessagePosition(messages: readonly MessageRecord[], step: number): string {
+  const last = messages.findLastIndex(({ sentStep }) => sentStep <= step)
+  const first = messages.findIndex(({ sentStep }) => sentStep === messages[last]?.sentStep)
+  const position = first === last ? `message ${last + 1}` : `messages ${first + 1}–${last + 1}`
+  return `${position} of ${messages.length}`
 }

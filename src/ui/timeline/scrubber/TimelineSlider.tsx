@@ -5,12 +5,13 @@ import type { BranchForkPoint } from '../../../scene/timeline/forks.ts'
 import type { PositionedTimelineMilestone } from '../../../scene/timeline/milestoneLayout.ts'
 import type { StepAxis } from '../../../scene/timeline/stepAxis.ts'
 import type { StepRangeWithViolation } from '../../../scene/timeline/violationRanges.ts'
+import { useOpenedStep } from '../../../store/player/openedStep.ts'
 import { usePlayer } from '../../../store/player/player.ts'
 import { currentStepAnimation } from '../../../store/player/stepAnimation.ts'
 import type { LoadedRun } from '../../../store/session/openRun.ts'
 import type { HtmlElementRef } from '../../hooks/useElementSize.ts'
 import { AccessibleTimelineSlider } from './AccessibleTimelineSlider.tsx'
-import { getFractionalStepOfPlayhead, getSliderThumbPosition, usePlayheadAnimation } from './playhead.ts'
+import { getFractionalStepOfPlayhead, usePlayheadAnimation } from './playhead.ts'
 import styles from './TimelineSlider.module.css'
 import { type TimelineSliderSizes, TimelineSliderTrack } from './TimelineSliderTrack.tsx'
 import { useTimelineSliderDrag } from './useTimelineSliderDrag.ts'
@@ -22,8 +23,6 @@ interface TimelineSliderRows {
   readonly trackY: number
   /** The top of the area that receives pointer events. */
   readonly dragAreaTop: number
-  /** The top of the playhead's line. If undefined, no line is drawn. */
-  readonly lineTop: number | undefined
 }
 
 interface TimelineSliderProps {
@@ -42,21 +41,23 @@ interface TimelineSliderProps {
 }
 
 /**
- * A track with a draggable thumb, ticks and milestones. `children` is drawn behind the playhead on the same axis, and
+ * A track with a draggable thumb and milestones. `children` is drawn behind the playhead on the same axis, and
  * `surface` is placed on top of the drawing.
  */
 export function TimelineSlider(props: TimelineSliderProps) {
   const { opened, axis, rows, sizes, milestones, forks, violations, origin, onDragging, children, surface } = props
   const { cursor } = opened
   const { seek } = usePlayer.getState()
-  const { trackY, lineTop } = rows
+  const { trackY } = rows
   const thumb = useRef<SVGGElement>(null)
   const numberOf = (step: number) => formatStepNumber(opened.recording, step)
-  const playhead = getSliderThumbPosition(opened, axis, lineTop !== undefined)
+  const playhead = { axis, cursor }
   usePlayheadAnimation(playhead, (x) => thumb.current?.setAttribute('transform', `translate(${x.toFixed(1)} 0)`))
   const thumbX = axis.x(getFractionalStepOfPlayhead(playhead, currentStepAnimation()))
   // A key step's label names the phase that leads up to the key step.
-  const phaseEnd = axis.keyStepInterval === undefined ? cursor : milestones.find(({ step }) => step >= cursor)?.step
+  const openedKeyStep = useOpenedStep((step) => step?.keyStep)
+  const phaseEnd =
+    openedKeyStep ?? (axis.keyStepInterval === undefined ? cursor : milestones.find(({ step }) => step >= cursor)?.step)
   const drag = useTimelineSliderDrag(origin, axis, cursor, thumbX, onDragging)
   return (
     <>
@@ -68,11 +69,9 @@ export function TimelineSlider(props: TimelineSliderProps) {
           sizes={sizes}
           milestones={milestones}
           violations={violations}
-          showTicks={lineTop !== undefined}
         />
         {children}
         <g ref={thumb} className={styles.playhead}>
-          {lineTop !== undefined && <path className={styles.line} d={`M0 ${lineTop}V${trackY}`} />}
           <circle className={styles.focus} cy={trackY} r={sizes.thumb + 4} />
           <circle className={styles.thumb} cy={trackY} r={sizes.thumb} strokeWidth={sizes.thumb * 0.3} />
         </g>

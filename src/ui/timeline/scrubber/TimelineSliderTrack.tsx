@@ -20,11 +20,10 @@ interface Props {
   sizes: TimelineSliderSizes
   milestones: readonly PositionedTimelineMilestone[]
   violations: readonly StepRangeWithViolation[]
-  showTicks: boolean
 }
 
-/** Draws the track behind the scrubber's thumb, with its ticks, milestones and invariant violations. */
-export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations, showTicks }: Props) {
+/** Draws the track behind the scrubber's thumb, with its milestones and invariant violations. */
+export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations }: Props) {
   const { axis, cursor } = playhead
   const fill = useRef<SVGRectElement>(null)
   usePlayheadAnimation(playhead, (x) => fill.current?.setAttribute('width', clamp(x, 0, axis.width).toFixed(1)))
@@ -35,7 +34,6 @@ export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations
       <rect className={styles.track} {...bar} width={axis.width} />
       <rect ref={fill} className={styles.filled} {...bar} />
       <Violations axis={axis} y={top + sizes.height + 1.5} violations={violations} />
-      {showTicks && <Ticks axis={axis} y={y + 6} />}
       {milestones.map(({ step, x }) => (
         <rect
           key={step}
@@ -51,22 +49,6 @@ export function TimelineSliderTrack({ playhead, y, sizes, milestones, violations
     </g>
   )
 }
-
-/** Ticks that are closer than this many pixels would merge into a gray band. */
-const MIN_TICK_GAP = 5
-
-const Ticks = memo(function Ticks({ axis, y }: { axis: StepAxis; y: number }) {
-  const every = Math.ceil(MIN_TICK_GAP / Math.max(0.01, axis.spacing))
-  return (
-    <path
-      className={styles.ticks}
-      d={axis
-        .ticks(every)
-        .map((x) => `M${x.toFixed(1)} ${y}v3`)
-        .join('')}
-    />
-  )
-})
 
 type ViolationsProps = Pick<Props, 'y' | 'violations'> & { axis: StepAxis }
 

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { getStepDetailsWithHeadline } from '../../../../src/labs/chord/model/headlineNodes.ts'
+import { addStartOfHandover, getStepDetailsWithHeadline } from '../../../../src/labs/chord/model/headlineNodes.ts'
 import { findSubjectsOfHeadline } from '../../../../src/narration/story/subjectsOfHeadline.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
+import type { SceneKeyStep } from '../../../../src/scene/sceneInput.ts'
 import { publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const toKeyStep = (claim: string, checkedPaths: string[]) => ({
@@ -28,4 +29,17 @@ test('a headline about another pointer highlights the change of that pointer sin
   ])
   expect(changesFor('Node [19]', 'nodes.60.successors')).toEqual([])
   expect(changesFor('Node [19]', 'nodes.19.predecessor')).toEqual(getDisplayedStepDetails(frame).changes)
+})
+
+test('a key step at the arrival of keys shows the new predecessor, unless an earlier key step has shown it', () => {
+  const recording = recordedChord(publicScenario('chord-join-50'))
+  const frame = recording.frame(12)
+  const listChanges = (steps: number[]) => {
+    const keySteps = steps.map((step) => ({ step }) as SceneKeyStep)
+    const { changes } = addStartOfHandover(getDisplayedStepDetails(frame), { frame, recording, keySteps })
+    return changes.map(({ node, field }) => `${node}.${field}`).toSorted()
+  }
+  expect(listChanges([9, 12])).toEqual(['50.keys', '58.keys', '58.predecessor'])
+  expect(listChanges([11, 12])).toEqual(['50.keys'])
+  expect(listChanges([9, 15])).toEqual(['50.keys'])
 })

@@ -4,17 +4,13 @@ import { ringNodeRadius } from '../../../../src/labs/dht/ring/ringNodes.ts'
 import { getRingMarkSizes } from '../../../../src/labs/dht/ring/ringSizes.ts'
 import { spreadCloseRingNodes } from '../../../../src/labs/dht/ring/spreadCloseRingNodes.ts'
 import { clockwiseAngle, ringIdAtPoint, ringPointAtId } from '../../../../src/scene/graphics/ringGeometry.ts'
+import { layOutTruePositionTicks } from '../../../../src/scene/graphics/truePositionTicks.ts'
 
-const layoutOf = (ids, size) => ({
-  centre: { x: 0, y: 0 },
-  radius: 240,
-  size,
-  sizes: getRingMarkSizes({ zoom: 1 }),
-  spread: spreadCloseRingNodes(ids, size),
-})
+const layoutOf = (ids, size, radius = 240) =>
+  spreadCloseRingNodes({ centre: { x: 0, y: 0 }, radius, size, sizes: getRingMarkSizes({ zoom: 1 }) }, ids)
 
 test('a ring without close nodes is drawn to scale', () => {
-  expect(spreadCloseRingNodes([1, 8, 14, 21, 32, 38, 42, 48, 51, 56], 64)).toBeUndefined()
+  expect(layoutOf([1, 8, 14, 21, 32, 38, 42, 48, 51, 56], 64).spread).toBeUndefined()
 })
 
 test.each([[[8, 32, 55, 56]], [[0, 1, 30, 63]]])('the adjacent nodes of %j keep their full size', (ids) => {
@@ -44,6 +40,26 @@ test.each([
 })
 
 test('only a strong distortion is labeled', () => {
-  expect(spreadCloseRingNodes([8, 32, 55, 56], 64).compressedId).toBeUndefined()
-  expect(spreadCloseRingNodes([...Array(15).keys(), 300], 1024).compressedId).toBeGreaterThan(300)
+  expect(layoutOf([8, 32, 55, 56], 64).spread.compressedId).toBeUndefined()
+  expect(layoutOf([...Array(15).keys(), 300], 1024).spread.compressedId).toBeGreaterThan(300)
+})
+
+test.each([120, 240])('close nodes have the same gap on a ring of radius %i, and other nodes stay', (radius) => {
+  const layout = layoutOf([0, 1, 40, 42, 96], 128, radius)
+  expect(clockwiseAngle(layout, 40, 42) * radius).toBeCloseTo(64)
+  expect(layout.spread.positionOf(96)).toBeCloseTo(96)
+})
+
+test('a moved node has a tick at its true position, which no other node hides', () => {
+  const ids = [31, 32, 33, 96]
+  const ticks = layOutTruePositionTicks(
+    layoutOf(ids, 128),
+    ids.map((id) => ({ id, radius: 18 })),
+  )
+  expect(ticks.map(({ id }) => id)).toEqual([31, 33])
+  for (const { id, ends } of ticks)
+    for (const { x, y } of ends) {
+      expect(Math.atan2(x, -y)).toBeCloseTo((2 * Math.PI * id) / 128)
+      expect(Math.hypot(x - 240, y)).toBeGreaterThan(20)
+    }
 })

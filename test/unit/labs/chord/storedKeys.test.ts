@@ -21,12 +21,19 @@ import { pickRandomNodesToCrash } from '../../../../src/protocols/dht/liveNodes.
 import { formatMachineLabel } from '../../../../src/protocols/dht/machineLabel.ts'
 import { getDisplayedStepDetails } from '../../../../src/scene/frameFocus.ts'
 import { distance, rectCenter } from '../../../../src/scene/graphics/geometry.ts'
+import { ringPointAtId } from '../../../../src/scene/graphics/ringGeometry.ts'
 import { chordScenario, LECTURE_NODES, publicScenario, recordedChord } from '../../../support/scenarios.ts'
 
 const layout = { centre: { x: 400, y: 300 }, radius: 220, size: 64, sizes: getRingMarkSizes({ zoom: 1 }) }
+const ringOf = (ids: readonly number[]) => ({
+  viewport: { layout },
+  nodes: ids.map((id) => ({ id, at: ringPointAtId(layout, id), radius: 18 })),
+  names: [],
+  messages: [],
+})
 const stores = (recording: Recording<ChordState>, step: number) => {
   const frame = recording.frame(step)
-  return layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [...LECTURE_NODES, 50]).map(
+  return layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), ringOf([...LECTURE_NODES, 50])).map(
     ({ node, key, kind, tone }) => `${key} on ${node}: ${kind} ${tone}`,
   )
 }
@@ -48,7 +55,7 @@ describe('keys beside the nodes that store them', () => {
 
   test('at the side of the ring, the keys are stacked vertically', () => {
     const frame = recordedChord(publicScenario('chord-join-50')).frame(12)
-    const marks = layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), layout, [50])
+    const marks = layOutKeysBesideNodes(frame, getDisplayedStepDetails(frame), ringOf([50]))
     const [one, other] = marks.map(({ at }) => at)
     expect(marks.map(({ key, side }) => `${key} ${side}`)).toEqual(['46 left', '48 left'])
     expect(other?.x).toBe(one?.x)

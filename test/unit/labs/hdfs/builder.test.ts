@@ -141,7 +141,9 @@ test('a crash has one sentence for the wrong belief and one for the repair', () 
 test('the page offers no request of a crashed client, and no file beyond the limit of a scenario', () => {
   const endOf = ({ recording }) => recording.frame(recording.length)
   const countBlockActions = (frame) =>
-    buildHdfsMenu('blk_1', frame, buildHdfsViewModel(frame, frame.config), undefined).length
+    buildHdfsMenu('blk_1', frame, buildHdfsViewModel(frame, frame.config), undefined).filter(
+      ({ disabled }) => !disabled,
+    ).length
   const canAddFile = (frame) => isOffered(createAddFileAction(frame, frame.config), frame, frame.config)
   const frames = [[], [crash('client')]].map((gestures) => endOf(build(gestures)))
   expect(frames.map(countBlockActions)).toEqual([2, 0])

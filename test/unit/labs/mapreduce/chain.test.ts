@@ -1,11 +1,10 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { filterWordEventsByJob, findEventsOfWord } from '../../../../src/labs/mapreduce/follow-word/wordEvents.ts'
-import { findJobMessageSourceAndTarget } from '../../../../src/labs/mapreduce/layout/messageEndpoints.ts'
+import { listBoxesAtArrival } from '../../../../src/labs/mapreduce/layout/activeBoxes.ts'
 import {
   lastStepOfDisplayedJob,
   processingOptionsOfEachJob,
 } from '../../../../src/labs/mapreduce/model/displayedJob.ts'
-import { buildTaskTimelineBars } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { loadMapReduceSandbox } from '../../../../src/protocols/mapreduce/user-functions/sandbox.ts'
 import { job } from '../../protocols/mapreduce/support.ts'
 import { arrivalStep, jobViewModelAt, type RecordedJob, recordJob, stepWhere } from './support.ts'
@@ -51,15 +50,11 @@ describe('the page shows one job of a chain at a time', () => {
     ])
   })
 
-  test('a delayed message of the first job is drawn between nodes, not between the second job’s tasks', () => {
+  test('a delayed message of the first job highlights no task of the second job', () => {
     const viewModel = jobViewModelAt(run, milestone('chainedJobStarts(2)'))
-    const sourceOf = (message) =>
-      findJobMessageSourceAndTarget({ from: 'w1', to: 'master', message }, viewModel).from.at
-    expect([1, 2].map((i) => sourceOf({ kind: 'mapDone', task: 0, chain: { run: i, job: i } }))).toEqual([
-      'node',
-      'map',
-    ])
-    expect([1, 2].map((i) => sourceOf({ kind: 'locate', reader: `m0.0@${i}` }))).toEqual(['node', 'map'])
+    const boxesOf = (createMessage) => [1, 2].map((i) => listBoxesAtArrival(createMessage(i), viewModel))
+    expect(boxesOf((i) => ({ kind: 'assignMap', task: 0, chain: { run: i, job: i } }))).toEqual([[], ['map 0']])
+    expect(boxesOf((i) => ({ kind: 'located', reader: `m0.0@${i}` }))).toEqual([[], ['map 0']])
   })
 
   test('a job is displayed until the master accepts the next job', () => {
@@ -67,20 +62,6 @@ describe('the page shows one job of a chain at a time', () => {
     const next = secondJobAccepted()
     const lastSteps = [0, next - 1, next].map((step) => lastStepOfDisplayedJob(recording, recording.length, step))
     expect(lastSteps).toEqual([next - 1, next - 1, recording.length])
-  })
-
-  test('the timeline has one bar for each task of each job', () => {
-    const bars = buildTaskTimelineBars(run.recording, run.recording.length)
-    expect(bars.map(({ label }) => label)).toMatchInlineSnapshot(`
-      [
-        "Map task 0 (job 1)",
-        "Reducer 0 (job 1)",
-        "Reducer 1 (job 1)",
-        "Map task 0 (job 2)",
-        "Map task 1 (job 2)",
-        "Reducer 0 (job 2)",
-      ]
-    `)
   })
 
   test('a key is followed through each job with that job’s functions', () => {

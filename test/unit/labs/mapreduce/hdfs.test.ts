@@ -3,7 +3,10 @@ import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { beforeAll, describe, expect, test } from 'vitest'
 import type { Frame } from '../../../../src/engine/record/frame.ts'
+import { sentenceToText } from '../../../../src/engine/record/stepNote.ts'
+import { HdfsBlockIcon } from '../../../../src/labs/hdfs/components/HdfsBlockIcon.tsx'
 import { HdfsFigure } from '../../../../src/labs/hdfs/components/HdfsFigure.tsx'
+import { buildHdfsMenu } from '../../../../src/labs/hdfs/controls/menuItems.ts'
 import { describeHdfsNode } from '../../../../src/labs/hdfs/describeHdfsNode.ts'
 import { pointsOfHop } from '../../../../src/labs/hdfs/layout/corridorMarks.ts'
 import { type HdfsFigureAtStep, layOutHdfsFigureAtStep } from '../../../../src/labs/hdfs/layout/hdfsFrameLayout.ts'
@@ -565,4 +568,96 @@ test('on a phone, the namenode’s reply does not cover the pipeline that it ann
   const { messages, hops } = drawingAt(write, arrivalStep(write, 'allocated') - 1, { width: 390, height: 420 })
   const reply = getMessageRectBetweenSteps(messages.find(({ small }) => !small))
   expect(hops.flatMap(pointsOfHop).filter((point) => overlaps(point, reply))).toEqual([])
+})
+
+test('each of the six messages of a pipeline has its own step, whose sentence and cards name its sender', () => {
+  const write = runOf('mapreduce-hdfs-write')
+  const { recording } = write
+  const first = recording.timelinePositionOf(arrivalStep(write, 'allocated'))
+  const steps = range(first, first + 7).map((position) => {
+    const cursor = recording.stopAt(position)
+    const { messages, activeCards } = drawingAt(write, cursor, { width: 690, height: 520 })
+    const says = sentenceToText(recording.step(cursor).notes.find((note) => note.says).says)
+    return [
+      /^.*?w\d/.exec(says)[0],
+      messages.map(({ label }) => label).join(),
+      [...activeCards].map(String).sort().join(' '),
+    ]
+  })
+  expect(steps).toEqual([
+    ['The client on w1', 'blk_1', 'client namenode w1'],
+    ['Datanode w1', 'blk_1', 'client w1 w3'],
+    ['Datanode w3', 'blk_1', 'w1 w3 w4'],
+    ['Datanode w4', 'ack blk_1', 'w3 w4'],
+    ['Datanode w3', 'ack blk_1', 'w1 w3 w4'],
+    ['Datanode w1', 'ack blk_1', 'client w1 w3'],
+    ['The client on w1', 'add 2nd block of book.txt', 'client namenode w1'],
+  ])
+})
+
+test('only the data of a read is called data, and not its request', () => {
+  const read = runOf('mapreduce-hdfs-read')
+  const captionsBefore = (kind: 'read' | 'data') =>
+    drawingAt(read, arrivalStep(read, kind) - 1).captions.map(({ text }) => text)
+  expect(captionsBefore('read')).not.toContain('data')
+  expect(captionsBefore('data')).toContain('data')
+})
+
+test('a block can be read once its file is written, and has that action from the start', () => {
+  const write = runOf('mapreduce-hdfs-write')
+  const firstItems = [arrivalStep(write, 'stored'), write.recording.length].map((cursor) => {
+    const [{ label, disabled = false }] = buildHdfsMenu(
+      'blk_1',
+      write.recording.frame(cursor),
+      viewModelAt(write, cursor),
+      undefined,
+    )
+    return [label, disabled]
+  })
+  expect(firstItems).toEqual([
+    ['Read blk_1', true],
+    ['Read blk_1', false],
+  ])
+})
+
+describe('the replicas on a disk', { tags: ['slow'] }, () => {
+  const SIZES = [
+    [1366, 552],
+    [690, 520],
+    [390, 480],
+    [390, 360],
+    [360, 300],
+    [844, 240],
+  ].map(([width, height]) => ({ width, height }))
+  const writeBlocks = (count: number) =>
+    recordJob({
+      ...publicScenario('mapreduce-hdfs-silent'),
+      actions: [{ do: 'write', client: 'client', file: 'a.txt', bytes: 64 * count - 40 }],
+    })
+
+  test.each([
+    ...['write', 'rebalance', 'append', 'cluster'].map(
+      (name) => [name, () => runOf(`mapreduce-hdfs-${name}`)] as const,
+    ),
+    ...[6, 12, 60].map((count) => [`${count} blocks`, () => writeBlocks(count)] as const),
+  ])('%s: show their block’s number at every size, or are counted', (name, record) => {
+    const recorded = record()
+    for (const size of SIZES) {
+      const { datanodes } = drawingAt(recorded, recorded.recording.length, size, { daemons: name === 'cluster' })
+      for (const { blockShapes, hidden, viewModel } of datanodes) {
+        expect(blockShapes.length + (hidden?.count ?? 0)).toBe(viewModel.blocks.length)
+        for (const box of blockShapes) {
+          const markup = renderToStaticMarkup(createElement(HdfsBlockIcon, { box, id: box.id, look: 'plain' }))
+          expect(markup, `${size.width} x ${size.height}`).toMatch(new RegExp(`>(blk_)?${box.id.slice(4)}</text>`))
+        }
+      }
+    }
+  })
+
+  test('include the current block if the disk is crowded', () => {
+    const recorded = writeBlocks(60)
+    const { datanodes } = drawingAt(recorded, arrivalStep(recorded, 'complete') - 2, { width: 390, height: 360 })
+    const holders = datanodes.filter(({ blockShapes }) => blockShapes.some(({ id }) => id === 'blk_60'))
+    expect(holders.map(({ hidden }) => hidden.count > 0)).toEqual([true, true, true])
+  })
 })

@@ -12,7 +12,6 @@ import { currentJobPhase } from '../../../../src/labs/mapreduce/model/jobPhase.t
 import { countMapTasksBeforeBarrier } from '../../../../src/labs/mapreduce/model/mapTasks.ts'
 import { buildPhaseDetails } from '../../../../src/labs/mapreduce/model/phaseDetails.ts'
 import { valuesInReduceOrder } from '../../../../src/labs/mapreduce/model/reduceTasks.ts'
-import { buildTaskTimelineBars, listMapReduceTimelineLanes } from '../../../../src/labs/mapreduce/timeline/taskBars.ts'
 import { findSubjectsOfHeadline } from '../../../../src/narration/story/subjectsOfHeadline.ts'
 import { jobLayoutAt, jobViewModelAt, type RecordedJob, runOf } from './support.ts'
 
@@ -143,12 +142,6 @@ test('the barrier does not count a lost output as done', () => {
 
 describe('HDFS', () => {
   const atEnd = ({ recording, config }: RecordedJob) => buildHdfsViewModel(recording.frame(recording.length), config)
-
-  test('its timeline shows messages, with lanes for the client and the namenode', () => {
-    const { recording } = runOf('mapreduce-hdfs-write')
-    expect(buildTaskTimelineBars(recording, recording.length)).toBeUndefined()
-    expect(listMapReduceTimelineLanes(recording).slice(0, 3)).toEqual(['client', 'namenode', 'w1'])
-  })
 
   test('the size of a block includes its appended records', () => {
     expect(atEnd(runOf('mapreduce-hdfs-append')).files[0].blocks.map(({ bytes }) => bytes)).toEqual([64, 48])

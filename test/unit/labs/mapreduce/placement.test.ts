@@ -39,7 +39,8 @@ test.each([
   expect(placement.workers.map(({ note }) => note.at(-1))).toEqual(maps.map((_, i) => `stores split ${i}`))
   const reducers = later.find((columns) => framesOf(columns, 'reduce').length > 0)
   expect(framesOf(reducers, 'reduce')).toEqual(['0 w1', '1 w2', '2 w3'])
-  expect(reducers.workers.at(-1).note).toContain('first idle worker')
+  const reasons = reducers.workers.filter(({ holds }) => holds === 'reduce').map(({ note }) => note[1])
+  expect(reasons).toEqual(['first idle worker', 'idle; w1 busy', 'idle; w1, w2 busy'])
 })
 
 test('only the lessons whose authors ask for another view leave the data flow', { tags: ['slow'] }, async () => {

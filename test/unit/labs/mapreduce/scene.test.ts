@@ -28,5 +28,5 @@ test('a derived key step highlights its parts, or else the current event', async
     return [columns.hasSubject, columns.markedKey, [...columns.active]]
   }
   expect(await activeOf({ keys: ['Hello'], parts: ['reduce 0'] })).toEqual([true, 'Hello', ['reduce 0']])
-  expect(await activeOf({})).toEqual([false, undefined, ['node master']])
+  expect(await activeOf({})).toEqual([false, undefined, []])
 })

@@ -131,7 +131,8 @@ test('a crashed framework holds no offer and does not ask for an answer', () => 
   const { marks } = layOutMesosFrame(run, run.length)
   expect(run.frame(run.length).state('Mine').offers).toHaveLength(1)
   expect(marks.awaitedAnswer).toBeUndefined()
-  expect(marks.frameworks).toMatchObject([{ status: 'down', holdsOffer: false }])
+  expect(marks.frameworks).toMatchObject([{ status: 'down' }])
+  expect(marks.offerCards).toEqual([])
   expect(taskLinesOf(marks.frameworks[0])).toMatchInlineSnapshot(`
     [
       "M1 needs 1 CPU, 1 GB",

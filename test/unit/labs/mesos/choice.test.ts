@@ -1,14 +1,10 @@
-import { range } from 'd3-array'
 import { describe, expect, test } from 'vitest'
-import { locateTaskCard } from '../../../../src/labs/mesos/layout/taskCards.ts'
-import { layOutTicketRowContent } from '../../../../src/labs/mesos/layout/ticketRowContent.ts'
-import { rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf, writtenKeyStep } from './support.ts'
 
 const lesson = publicRun('mesos-two-frameworks')
 const choiceStepOf = (run) => run.milestones.find(({ id }) => id === 'accept(Hadoop)').step
-const verdictsOf = ({ rows }) => rows.map(({ verdicts }) => verdicts.map(({ texts }) => texts[0]))
+const verdictsOf = ({ offerCards }) => offerCards[0].rows.map(({ verdicts }) => verdicts.map(({ texts }) => texts[0]))
 const runWith = (tasks) =>
   recordedMesos(
     mesosScenario({
@@ -54,42 +50,22 @@ describe('the reasons for a framework’s choice', () => {
   })
 
   test.each([
-    [1366, 552],
-    [390, 460],
-  ])('a stage of %i by %i shows every reason', (width, height) => {
-    const { rows, rowCapacities } = layOutMesosFrame(lesson, choiceStepOf(lesson), { width, height }).marks
-    expect(rows.map((row) => layOutTicketRowContent(row, rowCapacities, false).notes.length)).toEqual([2, 2, 1])
+    [1366, 552, 2],
+    [690, 520, 1],
+    [390, 460, 0],
+  ])('a stage of %i by %i has a row for each agent, with %i more lines for reasons', (width, height, noteLines) => {
+    const [card] = layOutMesosFrame(lesson, choiceStepOf(lesson), { width, height }).marks.offerCards
+    expect(card).toMatchObject({ format: { noteLines }, rows: [{ name: 'S1' }, { name: 'S2' }, { name: 'S3' }] })
   })
-})
 
-test.each([
-  ['mesos-two-frameworks', 1366],
-  ['mesos-two-frameworks', 900],
-  ['mesos-jobs-and-tasks', 1366],
-])('in %s at a width of %i, task cards travel one at a time and never cover each other', (name, width) => {
-  const run = publicRun(name)
-  const arrival = run.steps.find(({ input }) => input?.kind === 'accept').index
-  for (const [step, phase] of [
-    [arrival - 1, 'landing'],
-    [arrival, 'settingOut'],
-  ]) {
-    const { taskCards } = layOutMesosFrame(run, step, { width, height: 552 }).marks
-    const moments = range(0, 1.001, 1 / 120).map((progress) =>
-      taskCards.map((card) => locateTaskCard(card, { phase, progress })),
-    )
-    const movers = moments.slice(1).map((places, i) =>
-      range(places.length).filter((k) => {
-        const [now, before] = [places[k], moments[i][k]]
-        return now && before && Math.hypot(now.x - before.x, now.y - before.y) > 0.01
-      }),
-    )
-    expect(new Set(movers.flat()).size).toBeGreaterThan(1)
-    expect(Math.max(...movers.map(({ length }) => length))).toBe(1)
-    for (const places of moments) {
-      const boxes = places.flatMap((at, k) => (at ? { ...taskCards[k].box, ...at } : []))
-      expect(boxes.filter((box, k) => boxes.slice(k + 1).some((other) => rectsOverlap(box, other)))).toEqual([])
+  test('a framework that declines a whole offer says why', () => {
+    const reasonOf = (run) => {
+      const { step } = run.milestones.find(({ id }) => id === 'decline(Hadoop)')
+      return layOutMesosFrame(run, step).marks.offerCards[0].rows[0].reasons[0].texts[0]
     }
-  }
+    expect(reasonOf(publicRun('mesos-blue-file'))).toBe('Declined: input is elsewhere')
+    expect(reasonOf(runWith([{ cpus: 9, mem_gb: 1 }]))).toBe('Declined: no task fits')
+  })
 })
 
 describe('on a phone, above a question', () => {

@@ -1,9 +1,14 @@
 /** @module-tag slow */
+import { range } from 'd3-array'
 import { createElement } from 'react'
 import { renderToStaticMarkup } from 'react-dom/server'
 import { describe, expect, test } from 'vitest'
 import { MesosFigure } from '../../../../src/labs/mesos/components/MesosFigure.tsx'
+import { OfferCards } from '../../../../src/labs/mesos/components/OfferCards.tsx'
 import { getAgentCellBox } from '../../../../src/labs/mesos/layout/agentGrid.ts'
+import { locateOfferCard } from '../../../../src/labs/mesos/layout/offerCards.ts'
+import { heightOfResourceCells, widthOfResourceCells } from '../../../../src/labs/mesos/layout/resourceCells.ts'
+import { locateTaskCard } from '../../../../src/labs/mesos/layout/taskCards.ts'
 import { estimateTextWidth } from '../../../../src/scene/graphics/fitText.ts'
 import { padRect, rectsOverlap } from '../../../../src/scene/graphics/geometry.ts'
 import { getMessageRectBetweenSteps } from '../../../../src/scene/graphics/messagePlacement.ts'
@@ -11,12 +16,13 @@ import { shortScenarioNames } from '../../../support/scenarios.ts'
 import { mesosScenario } from '../../protocols/mesos/support.ts'
 import { layOutMesosFrame, publicRun, recordedMesos } from './support.ts'
 
-/** The stage on a laptop, beside a panel, above the drawer, on a projector, in a narrow column, and on a phone. */
+/** The stage on a laptop, beside a panel, above the drawer, on a projector, in narrow columns, and on a phone. */
 const SIZES = [
   [1366, 552],
   [998, 552],
   [998, 384],
   [923, 365],
+  [690, 520],
   [683, 420],
   [610, 350],
   [390, 400],
@@ -46,8 +52,8 @@ const RUNS = [
 ]
 
 /** Returns the estimated box of each text in the figure. Inside the figure, groups are only translated. */
-function textBoxesOf(scene) {
-  const markup = renderToStaticMarkup(createElement(MesosFigure, { scene }))
+function textBoxesOf(scene, figure = MesosFigure) {
+  const markup = renderToStaticMarkup(createElement(figure, { scene }))
   const origins = [{ x: 0, y: 0 }]
   const boxes = []
   for (const [, tag, attributes, text] of markup.matchAll(/<(g|\/g|text)\b([^>]*)>([^<]*)/g)) {
@@ -71,10 +77,47 @@ const overlapsAmong = (boxes) => boxes.flatMap((box, i) => overlapsBetween([box]
 const overlapsBetween = (boxes, others) =>
   boxes.flatMap((box) => others.filter((other) => rectsOverlap(box, other)).map(({ name }) => `${box.name} / ${name}`))
 
+/** Returns the boxes that a task covers on its way from the master to its agent. */
+function sweepTask(card) {
+  const { box, origin, place, scale, amount } = card
+  const height = heightOfResourceCells(scale)
+  const cells = {
+    x: box.x + place.density.padding,
+    y: place.middle - height / 2,
+    width: widthOfResourceCells(scale, amount),
+    height,
+  }
+  return range(1, 21).flatMap((i) => {
+    const { growth, cardShift, cellsShift } = locateTaskCard(card, i / 20)
+    const move = ({ x, y, width, height }, shift: number) => ({
+      name: 'task in flight',
+      x: origin.x + growth * (x - shift - origin.x),
+      y: origin.y + growth * (y - origin.y),
+      width: growth * width,
+      height: growth * height,
+    })
+    return [move(box, cardShift), move(cells, cellsShift)]
+  })
+}
+
+const sweepOffer = (card) => range(21).map((i) => ({ ...locateOfferCard(card, i / 20).box, name: 'offer in flight' }))
+
 function findCollisions(run, cursor: number, size): string[] {
   const { layout, marks } = layOutMesosFrame(run, cursor, size)
-  // A card is invisible until the master has received its tasks.
-  const texts = textBoxesOf({ ...marks, taskCards: marks.taskCards.filter(({ launches }) => launches[0].isForwarded) })
+  // The marks of a row are hidden while it shows their reasons.
+  const offerCards = marks.offerCards.map((card) => ({
+    ...card,
+    rows: card.rows.map((row) => ({ ...row, marks: row.reasons.length > 0 ? row.reasons : row.marks, reasons: [] })),
+  }))
+  const figureTexts = textBoxesOf(marks)
+  const texts = [...figureTexts, ...textBoxesOf({ ...marks, offerCards }, OfferCards)]
+  const offers = offerCards.map(({ box, stage }) => ({ ...box, name: 'offer', stage }))
+  // A band has no label while a task travels on it.
+  const fixedTexts = textBoxesOf({
+    ...marks,
+    rows: marks.rows.map((row) => ({ ...row, isOffered: false })),
+    taskCards: [],
+  })
   const cards = marks.diagram
     ? []
     : [
@@ -82,6 +125,7 @@ function findCollisions(run, cursor: number, size): string[] {
         ...[...marks.frameworks, ...marks.standbys].map(({ box, name }) => ({ ...box, name })),
         ...layout.agents.map(({ box, name }) => ({ ...box, name })),
         ...marks.taskCards.map(({ box }) => ({ ...box, name: 'task' })),
+        ...offers.filter(({ stage }) => stage !== 'returned'),
       ]
   const squares = marks.map?.cells.map(({ name }, i) => ({ ...getAgentCellBox(marks.map.grid, i), name })) ?? []
   const messages = marks.messages.map((message) => ({
@@ -99,13 +143,19 @@ function findCollisions(run, cursor: number, size): string[] {
     ...overlapsAmong(cards),
     ...overlapsBetween(labels, [...cards, ...dots]),
     ...overlapsBetween(cards, squares),
+    ...overlapsBetween(offers, figureTexts),
+    ...overlapsBetween(marks.diagram ? [] : marks.taskCards.flatMap(sweepTask), fixedTexts),
+    ...overlapsBetween(
+      offerCards.flatMap(sweepOffer),
+      [...marks.frameworks, ...layout.agents].map(({ box, name }) => ({ ...box, name })),
+    ),
     ...[...texts, ...cards, ...squares, ...labels].filter(isOutside).map(({ name }) => `${name} is outside`),
     ...texts.filter((text) => text.size < 13).map(({ name }) => `${name} is too small`),
   ]
 }
 
 describe.each(RUNS)('%s', (_name, record) => {
-  test('no text, card or message label overlaps another or leaves the stage', () => {
+  test('no text, card or message label overlaps another or leaves the stage, also in flight', () => {
     const run = record()
     // The steps at a milestone and two steps later show an offer, its answer, and the tasks in flight.
     const cursors = new Set(run.milestones.slice(0, 5).flatMap(({ step }) => [step, Math.min(run.length, step + 2)]))

@@ -13,8 +13,14 @@ const expectScene = (name: string, parts: object) =>
   expect(formatScene(parts)).toMatchFileSnapshot(`scenes/${name}.txt`)
 
 test.each(['desktop', 'phone'])('the cluster on a %s', async (area) => {
-  const { space, agents, rows, frameworks, arrows } = await buildScene('mesos-remainder', 2, {}, AREAS[area])
-  await expectScene(`cluster-${area}`, { space, agents, rows, frameworks, arrows })
+  const { space, agents, rows, frameworks, offerCards } = await buildScene('mesos-remainder', 2, {}, AREAS[area])
+  await expectScene(`cluster-${area}`, {
+    space,
+    agents,
+    rows,
+    frameworks,
+    offers: offerCards.map(({ framework, stage, box, route }) => ({ framework, stage, box, route })),
+  })
 })
 
 test('the dominant share diagram', async () => {

@@ -23,7 +23,6 @@ import { layOutMesosFrame, publicRun, recordedMesos, taskLinesOf, writtenKeyStep
 
 const lecture = publicRun('mesos-two-frameworks')
 const at = (wanted: string) => lecture.milestones.find(({ id }) => id === wanted)?.step ?? -1
-const messageOf = ({ id }) => lecture.message(id).message
 
 /** Returns the number of CPUs and of GB in each group of cells that is not free. */
 const cellsOf = ({ cells }) =>
@@ -38,16 +37,20 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     const { marks } = layOutMesosFrame(lecture, at('offer(Hadoop)'))
     const offered = [[['offered', 8, 8]], [['offered', 8, 16]], [['offered', 16, 16]]]
     expect(marks.receivers).toEqual(['Hadoop'])
-    expect(marks.rows.map(cellsOf)).toEqual(offered)
+    expect(marks.offerCards[0].rows.map(cellsOf)).toEqual(offered)
     expect(marks.agents.map(cellsOf)).toEqual(offered)
-    // The registrations and their confirmations are drawn as dots.
-    expect(marks.messages.filter(({ small }) => !small).map(messageOf)).toMatchObject([{ kind: 'offer' }])
+    // The offer is its card, and the registrations and their confirmations are drawn as dots.
+    expect(marks.messages.filter(({ small }) => !small)).toEqual([])
     expect(marks.messages).toHaveLength(6)
   })
 
   test('MPI is offered the resources that Hadoop’s tasks leave: <6, 4>, <4, 12> and <16, 16>', () => {
     const { marks } = layOutMesosFrame(lecture, at('offer(MPI)'))
-    expect(marks.rows.map(cellsOf)).toEqual([[['offered', 6, 4]], [['offered', 4, 12]], [['offered', 16, 16]]])
+    expect(marks.offerCards[0].rows.map(cellsOf)).toEqual([
+      [['offered', 6, 4]],
+      [['offered', 4, 12]],
+      [['offered', 16, 16]],
+    ])
     expect(cellsOf(marks.agents[0])).toEqual([
       ['task', 2, 4],
       ['offered', 6, 4],
@@ -73,14 +76,9 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect(marks.agents.map((agent) => cellsOf(agent).at(-1)[0])).toEqual(['offered', 'offered', 'offered'])
     expect(marks.rows.map(({ isDeclined }) => isDeclined)).toEqual([false, false, false])
     expect(marks.agents.map(({ isPassedOver }) => isPassedOver)).toEqual([false, true, true])
-    expect(marks.taskCards).toMatchObject([{ amount: { cpus: 4, mem_gb: 2 }, scale: marks.agents[0].place.scale }])
-    expect(marks.rows.map(({ notes }) => notes[0])).toMatchInlineSnapshot(`
-      [
-        "MPI accepts 4 CPUs, 2 GB",
-        "MPI declines",
-        "MPI declines",
-      ]
-    `)
+    expect(marks.rows.map(({ notes }) => notes[0])).toEqual(Array(3).fill('Offered to MPI'))
+    const { taskCards } = layOutMesosFrame(lecture, acceptArrives('MPI')).marks
+    expect(taskCards).toMatchObject([{ amount: { cpus: 4, mem_gb: 2 }, scale: marks.agents[0].place.scale }])
   })
 
   test('a task is “assigned” until its framework gets a status update, even if it already runs', () => {
@@ -90,12 +88,13 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   })
 
   test('the cards of H1 and H2 form one column, clear of the agents and the master', () => {
-    const { layout, marks } = layOutMesosFrame(lecture, at('accept(Hadoop)'))
+    const { layout, marks } = layOutMesosFrame(lecture, acceptArrives('Hadoop'))
     const [first, second] = marks.taskCards.map(({ box }) => box)
     const agent = layout.agents[1].box
     expect(first.x).toBe(second.x)
-    expect(second.x - agent.x - agent.width).toBeGreaterThan(60)
-    expect(layout.master.x - second.x - second.width).toBeGreaterThan(18)
+    // The arrow and its label “run” fit in front of the cards.
+    expect(second.x - agent.x - agent.width).toBeGreaterThan(40)
+    expect(layout.master.x - second.x - second.width).toBeGreaterThan(12)
   })
 
   test('without an open offer, the master lists the resources that it has allocated', () => {
@@ -144,7 +143,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     const step = at('offer(MPI)')
     const { marks } = layOutMesosFrame(lecture, step)
     const keyStep = writtenKeyStep(step, 'The offer includes *<4 CPU, 12 GB>*.')
-    const { rows } = layOutMesosFrame(lecture, step, undefined, {}, keyStep).marks
+    const [{ rows }] = layOutMesosFrame(lecture, step, undefined, {}, keyStep).marks.offerCards
     expect(rows.map(({ isHighlighted }) => isHighlighted)).toEqual([false, true, false])
     expect(marks.rows.some(({ isHighlighted }) => isHighlighted)).toBe(false)
     // The row also outlines MPI’s waiting task.
@@ -161,16 +160,9 @@ describe('M7 (CS162 slide 60) on the stage', () => {
     expect(highlightedRows('16 CPUs, 4 GB')).toEqual([])
   })
 
-  test('MPI is beside the agent that its task prefers, so its reply is in line with that agent’s cells', () => {
-    const { layout, marks } = layOutMesosFrame(lecture, at('accept(MPI)'))
-    const { curve } = marks.messages.find((message) => messageOf(message).kind === 'accept')
-    expect([curve.from.y, curve.to.y]).toEqual([layout.agents[0].middle, layout.agents[0].middle])
-  })
-
-  test('a reply whose task has a card is a whole arrow, and its message is only a dot', () => {
-    const { marks } = layOutMesosFrame(lecture, at('accept(MPI)'))
-    expect(marks.arrows.map(({ number, label }) => `${number}. ${label}`)).toEqual(['2. accept M1', '1. offer'])
-    expect(marks.messages.find((message) => messageOf(message).kind === 'accept').small).toBe(true)
+  test('MPI is beside the agent that its task prefers', () => {
+    const { layout } = layOutMesosFrame(lecture, at('accept(MPI)'))
+    expect(layout.frameworks.get('MPI').y).toBe(layout.agents[0].box.y)
   })
 
   test('between key steps, only the offer, the reply and the task move', () => {
@@ -190,7 +182,7 @@ describe('M7 (CS162 slide 60) on the stage', () => {
   test('each kind of mark can be hidden', () => {
     const hidden = { offers: false, tasks: false, executors: false, shares: false, files: false, messages: false }
     const { marks } = layOutMesosFrame(lecture, at('accept(MPI)'), undefined, hidden)
-    expect(marks).toMatchObject({ receivers: [], messages: [], taskCards: [] })
+    expect(marks).toMatchObject({ receivers: [], messages: [], taskCards: [], offerCards: [] })
     expect(marks.agents[0]).toMatchObject({ executors: undefined, file: undefined })
     expect(marks.frameworks[0]).toMatchObject({ lines: [], share: [] })
   })
@@ -280,6 +272,18 @@ describe('the dominant share diagram', () => {
     expect(sharesWith(true)).toEqual([0.4, 0.8])
   })
 
+  test('shows the shares in a lesson that hides them on the cards of the cluster', () => {
+    const started = lecture.steps.findLast(({ input }) => input?.kind === 'runTask').index
+    const sharesOf = (recording, step: number, keyStep?) =>
+      layOutMesosFrame(recording, step, undefined, { drf: true, shares: false }, keyStep).marks.diagram.brackets.map(
+        ({ framework }) => framework.fraction,
+      )
+    expect(sharesOf(lecture, started).toSorted((a, b) => a - b)).toEqual([4 / 32, 8 / 40])
+    expect(sharesOf(lecture, started, writtenKeyStep(started, 'Which share is lower?', true))).toEqual([])
+    // A lesson about the diagram introduces the shares later.
+    expect(sharesOf(run, secondOfferToB)).toEqual([])
+  })
+
   test('is the default only if frameworks take turns on one agent, and can be turned on or off', () => {
     expect(layOutMesosFrame(publicRun('mesos-remainder'), 10).marks.diagram).toBeUndefined()
     expect(layOutMesosFrame(run, secondOfferToB, undefined, { drf: false }).marks.diagram).toBeUndefined()
@@ -305,8 +309,8 @@ describe('M8 (CS162 slide 61): the blue file', () => {
   test('the offer of S1 leaves the master at the row of S1', () => {
     const run = publicRun('mesos-blue-file')
     const { layout, marks } = layOutMesosFrame(run, run.milestones.find(({ id }) => id === 'offer(Hadoop)').step)
-    const { curve } = marks.messages.find(({ id }) => run.message(id).message.kind === 'offer')
-    expect(curve.from.y).toBe(layout.agents[0].middle)
+    const [{ route, box }] = marks.offerCards
+    expect(Math.abs(route[0].y + box.height / 2 - layout.agents[0].middle)).toBeLessThan(20)
   })
 
   test('the master says why an agent is missing from an offer', () => {
@@ -315,8 +319,8 @@ describe('M8 (CS162 slide 61): the blue file', () => {
       .filter(({ id }) => id === 'offer(Hadoop)')
       .map(({ step }) => layOutMesosFrame(run, step).marks.rows.map(({ notes }) => notes[0]))
     expect(notes).toEqual([
-      [undefined, 'Not offered: no free CPU', 'Not offered: no free CPU'],
-      ['Not offered: declined earlier', undefined, undefined],
+      ['Offered to Hadoop', 'Not offered: no free CPU', 'Not offered: no free CPU'],
+      ['Not offered: declined earlier', 'Offered to Hadoop', 'Offered to Hadoop'],
     ])
   })
 
@@ -443,7 +447,7 @@ describe('an offer that waits for the user', () => {
     const run = publicRun('mesos-answer-yourself')
     const { marks } = layOutMesosFrame(run, run.length)
     expect(marks).toMatchObject({ receivers: ['Hadoop'], awaitedAnswer: { framework: 'Hadoop' } })
-    expect(marks.frameworks[0].holdsOffer).toBe(true)
+    expect(marks.offerCards).toMatchObject([{ framework: 'Hadoop', stage: 'held', rest: 1 }])
   })
 
   test('does not ask for the user’s answer while the framework makes its own decision', () => {
@@ -451,7 +455,7 @@ describe('an offer that waits for the user', () => {
     const run = recordedMesos(mesosScenario({ frameworks, scheduler: 'sharedState' }))
     const thinks = run.steps.findIndex(({ node }, i) => node === 'MPI' && heldAt(run, i + 1))
     const { marks } = layOutMesosFrame(run, thinks + 1)
-    expect(marks).toMatchObject({ receivers: ['MPI'], awaitedAnswer: undefined, frameworks: [{ holdsOffer: true }] })
+    expect(marks).toMatchObject({ receivers: ['MPI'], awaitedAnswer: undefined, offerCards: [{ stage: 'held' }] })
     expect(findOffersAwaitingUser(run.frame(thinks + 1) as World<MesosNodeState>)).toEqual([])
     expect(marks.scheduling).toMatchInlineSnapshot(`"shared state"`)
   })

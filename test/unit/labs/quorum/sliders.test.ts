@@ -53,6 +53,14 @@ function expectDrawnCases(n: number) {
       trueKeySteps: scenario.beats.length,
     })
     expect(isStale).toBe(sizes.w + sizes.r <= n)
+    const countSent = (kind: string) =>
+      recording.messages.filter(
+        ({ message, sentStep }) => message.kind === kind && sentStep > lastStepOfInitialWrite(n),
+      ).length
+    expect(computeQuorumTradeoffs({ ...sizes, lost: 0 })).toMatchObject({
+      askedReplicas: { write: countSent('write'), read: countSent('read') },
+      awaitedReply: { write: put.acks.length, read: get.answers.length },
+    })
   }
 }
 

@@ -1,5 +1,6 @@
 /** @module-tag slow */
 import { describe, expect, test } from 'vitest'
+import { DRAG_ARROW_REACH } from '../../../../src/labs/quorum/layout/quorumRegions.ts'
 import type { QuorumShapes } from '../../../../src/labs/quorum/layout/quorumShapes.ts'
 import { divideQuorumStage } from '../../../../src/labs/quorum/layout/stageAreas.ts'
 import { layOutQuorumStage, replicaCellOf } from '../../../../src/labs/quorum/layout/stageLayout.ts'
@@ -306,6 +307,23 @@ describe('layout', () => {
     expect(layout.cards.at(-1).at.x).toBeCloseTo((left + right) / 2)
     expect(overlapNote.text).toBe('Overlap: W + R > N (2 + 2 > 3)')
   })
+
+  test.each(['quorum-sliders', 'quorum-stale-read', 'quorum-put-k14'])(
+    '%s: on any phone, the note about the overlap is clear of the arrows beside the read quorum’s label',
+    (name) => {
+      const { scenario, recording } = recordQuorumRun(name)
+      const covered = [300, 320, 340, 360, 390].flatMap((width) =>
+        Array.from({ length: recording.length + 1 }, (_, cursor) => {
+          const { regions, overlapNote } = layOutQuorumFrame(scenario, recording.frame(cursor), { width, height: 300 })
+          if (overlapNote === undefined) return []
+          const label = regions[1].labelBounds
+          const withArrows = { ...label, x: label.x - DRAG_ARROW_REACH, width: label.width + 2 * DRAG_ARROW_REACH }
+          return overlapArea(overlapNote.bounds, withArrows)
+        }).flat(),
+      )
+      expect(new Set(covered)).toEqual(new Set([0]))
+    },
+  )
 
   test.each(QUORUM_FIGURE_SIZES)('disjoint quorums have a note that covers nothing at $width × $height', (size) => {
     const { scenario, recording, draw } = recordQuorumRun('quorum-stale-read')

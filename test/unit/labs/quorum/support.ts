@@ -13,7 +13,7 @@ import { recordedQuorum } from '../../protocols/quorum/support.ts'
 
 /**
  * The figure's box on a laptop, beside a panel, above the drawer, in presenter mode, in a comparison, on a phone (also
- * above an explanation), and on a phone in landscape.
+ * above an explanation), on a phone in landscape, and beside an opened step.
  */
 export const QUORUM_FIGURE_SIZES = [
   [1366, 552],
@@ -24,6 +24,7 @@ export const QUORUM_FIGURE_SIZES = [
   [390, 400],
   [390, 320],
   [844, 240],
+  [690, 520],
 ].map(([width, height]) => ({ width, height }))
 
 /** Returns the shapes of a frame at the given size, computed as on the page. */

@@ -50,7 +50,11 @@ test.each(upTo(9))('for N = %i, the four answers and the map agree with an enume
       const expected = enumerate(n, w, r)
       const { staleChance, toleratedFailures, awaitedReply, canBothSidesWrite } = expected
       const settings = settingsOf(n, w, r)
-      expect(computeQuorumTradeoffs(settings)).toEqual({ ...expected, staleChance: expect.closeTo(staleChance, 12) })
+      expect(computeQuorumTradeoffs(settings)).toEqual({
+        ...expected,
+        askedReplicas: { write: n, read: r },
+        staleChance: expect.closeTo(staleChance, 12),
+      })
 
       const questions = draw(<QuorumTradeoffQuestions system={settings} />)
       const answers = Array.from(questions.querySelectorAll('b'), ({ textContent }) => textContent)
@@ -77,6 +81,16 @@ test.each(upTo(9))('for N = %i, the four answers and the map agree with an enume
 test('for N = 5 and W = R = 2, the chance of a stale read is 30%', () => {
   expect(draw(<QuorumTradeoffQuestions system={settingsOf(5, 2, 2)} />).textContent).toContain('30%')
   expect(drawMap(5, 3, 3).querySelector('[data-sizes="2 2"]').textContent).toBe('30%')
+})
+
+test('for N = 5 and W = R = 2, a write waits for 2 of 5 replies, and a read for both of its replies', () => {
+  const rows = draw(<QuorumTradeoffQuestions system={settingsOf(5, 2, 2)} />).querySelectorAll(
+    '[data-tradeoff=wait] > div',
+  )
+  expect(Array.from(rows, (row) => [row.textContent, row.querySelectorAll('circle').length])).toEqual([
+    ['2nd of 5 for a write', 5],
+    ['2nd of 2 for a read', 2],
+  ])
 })
 
 test('the sizes of a large map ascend, and include the chosen size', () => {

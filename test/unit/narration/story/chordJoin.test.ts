@@ -16,11 +16,11 @@ test('a join with automatic stabilization has the key steps of join(50), and is 
     const { input, from, node } = changed.recording.step(step)
     return `${(input as { kind: string }).kind} ${from}>${node}`
   }
-  expect(stages.map(eventOf)).toEqual(['joined 20>27', 'askPredecessor 27>32', 'notify 27>32', 'predecessor 32>20'])
+  expect(stages.map(eventOf)).toEqual(['joined 20>27', 'askPredecessor 27>32', 'transfer 32>27', 'predecessor 32>20'])
   expect(changeLesson(LESSON).keySteps.slice(1, 5).map(eventOf)).toEqual([
     'joined 44>50',
     'askPredecessor 50>58',
-    'notify 50>58',
+    'transfer 58>50',
     'predecessor 58>44',
   ])
   expect(stages.map(({ label, headline }) => `${label}: ${headline}`)).toMatchSnapshot()

@@ -24,6 +24,8 @@ describe('Chord scenario validation', () => {
       { state: { 8: { successors: [15, 20] } } },
       'config.state.8.successors',
     ],
+    ['a joined node that is not listed', { joinedNode: 5 }, 'config.joinedNode'],
+    ['a joined node without a ring', { nodes: [8], joinedNode: 8 }, 'config.joinedNode'],
     ['a pointer outside the ring', { state: { 8: { successors: [64] } } }, 'config.state.8.successors[0]'],
     [
       'an interval with reversed bounds',

@@ -47,7 +47,7 @@ test('the pseudocode and the narration follow the finger rule and the numbering'
       "i = 6",
       "44",
       "Node 4 sends the lookup to node 44, the closest node that it knows at or before key 44. The distance to the key shrinks from 40 to 0.",
-      "Node 4 keeps node 8 as fingers 1 to 3. It looks up identifier 12 to find finger 4. It sends find_successor(12) to node 8.",
+      "Node 4 runs fix_fingers() and keeps node 8 as fingers 1 to 3. It looks up identifier 12, the start of finger 4. It sends find_successor(12) to node 8.",
     ]
   `)
 })

@@ -142,7 +142,7 @@ describe('lease recovery', () => {
     expect(steps.map(narrationOf)).toMatchInlineSnapshot(`
       [
         "The namenode creates diary and grants the writer a lease. It places blk_1 on d1 (round robin), d3 (different rack) and d4 (same rack as d3).",
-        "The namenode refuses the write, because client holds the lease on diary. It returns an error to d3.",
+        "The namenode refuses the write, because client holds the lease on diary. It returns an error to the client on d3.",
         "The lease of the client on diary has expired, so the namenode closes the file with its 4 stored blocks (200 bytes).",
       ]
     `)

@@ -17,6 +17,7 @@ import type { FingerTableWithHighlight } from '../../model/fingerTable.ts'
 import { findStepWhenFingerTableIsFull } from '../../model/fingerTable.ts'
 import { getDistanceOpacity, type LookupDistances } from '../../model/lookupDistances.ts'
 import type { ChordFrame } from '../../typedRun.ts'
+import { GestureHint } from '../GestureHint.tsx'
 import { FingerTable } from './FingerTable.tsx'
 import styles from './FingerTablePanel.module.css'
 
@@ -116,9 +117,13 @@ export function FingerTablePanel({
         <>
           {canExplore && isExplained && !distances && !view.table.search && (
             <p className={styles.footer}>
-              {stale.size > 0
-                ? `* Stale: a closer node has joined. Node ${formatNode(owner)} corrects this when it runs fix_fingers().`
-                : 'Each offset is twice the previous one. Click a node to see its table.'}
+              {stale.size > 0 ? (
+                `* Stale: a closer node has joined. Node ${formatNode(owner)} corrects this when it runs fix_fingers().`
+              ) : (
+                <>
+                  Each offset is twice the previous one.<GestureHint>Click a node to see its table.</GestureHint>
+                </>
+              )}
             </p>
           )}
           {completion !== undefined && (

@@ -10,6 +10,7 @@ import {
   ringPointAtId,
 } from '../../../../scene/graphics/ringGeometry.ts'
 import { paintLine, TONES } from '../../../../scene/graphics/tones.ts'
+import { layOutTruePositionTicks } from '../../../../scene/graphics/truePositionTicks.ts'
 import type { StepAnimationPhase } from '../../../../store/player/stepAnimation.ts'
 import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
 import { FigureText } from '../../../../ui/marks/FigureText.tsx'
@@ -17,6 +18,7 @@ import { CircleAtPoint } from '../../../dht/CircleAtPoint.tsx'
 import { KEY_RANGE_BAND_WIDTH } from '../../../dht/ring/ringSizes.ts'
 import type { RingCaption } from '../../layout/captionPlacement.ts'
 import type { NumberedLookupHopArrow } from '../../layout/lookupPathShapes.ts'
+import { REPLICA_MARK } from '../../layout/replicaSlots.ts'
 import type { RingMeasurements } from '../../layout/ringMeasurements.ts'
 import type { ChordRingShapes } from '../../layout/ringShapes.ts'
 import type { ShadedInterval } from '../../model/stepInterval.ts'
@@ -66,16 +68,25 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
   const pointAt = (id: DhtId, offset: number) => ringPointAtId(layout, id, offset)
   return (
     <g strokeLinecap="round" pointerEvents="none">
-      {measurements.arcs.map(({ from, to, offset, tone, opacity, previousFrom = from }) => (
+      {measurements.arcs.map(({ from, to, offset, tone, opacity, width = 4, isDashed, previousFrom = from }) => (
         <g key={`${tone} ${from} ${to}`} opacity={opacity}>
           <AnimatedRingPath
-            {...paintLine(tone, 4)}
+            {...paintLine(tone, width)}
+            {...(isDashed && { strokeDasharray: '5 4', strokeLinecap: 'butt' })}
             d={arcPath(layout, from, to, offset)}
             draw={(t) => arcPath(layout, previousFrom + t * ((from - previousFrom + size) % size), to, offset)}
             phase="settingOut"
           />
           {tone === 'key' && <CircleAtPoint fill={TONES.key.line} at={pointAt(from, offset)} r={4.5} />}
         </g>
+      ))}
+      {measurements.ticks?.map(({ id, offset, tone, length }, i) => (
+        <path
+          key={i}
+          {...paintLine(tone, 2.5)}
+          d={segmentPath(pointAt(id, offset - length / 2), pointAt(id, offset + length / 2))}
+          data-tick={id}
+        />
       ))}
       {measurements.markers.map(({ id, offset, tone, isPinned }) => (
         <g key={id} data-marked-id={id}>
@@ -85,6 +96,15 @@ export function RingMeasurementArcs({ measurements, layout }: { measurements: Ri
       ))}
     </g>
   )
+}
+
+export function TruePositionTicks({ viewport: { layout }, nodes, newcomer }: ChordRingShapes) {
+  return layOutTruePositionTicks(layout, newcomer ? [...nodes, newcomer] : nodes).map(({ id, path, leaderPath }) => (
+    <g key={id} {...paintLine('muted', 1.5)} pointerEvents="none" data-true-position={id}>
+      <path d={leaderPath} strokeWidth={1} strokeDasharray="1 3" />
+      <path d={path} />
+    </g>
+  ))
 }
 
 /** Past hops are lighter than the message in flight. */
@@ -138,7 +158,7 @@ export function ComparedLookupPaths({
 const REPLICA_TEXT_TONES = { plain: 'key', come: 'changed', gone: 'muted' } as const
 
 export function RingReplicas({ replicas = [], replicaScale = 1, viewport }: ChordRingShapes) {
-  return replicas.map(({ node, key, at, side, kind, tone }) => (
+  return replicas.map(({ node, key, label, at, side, kind, tone }) => (
     <g
       key={`${node} ${key}`}
       transform={`translate(${at.x} ${at.y}) scale(${replicaScale})`}
@@ -150,16 +170,17 @@ export function RingReplicas({ replicas = [], replicaScale = 1, viewport }: Chor
         {...paintLine(tone === 'plain' ? 'key' : 'changed', 1.6)}
         fill={TONES[kind === 'own' ? 'key' : 'inverse'].line}
         strokeDasharray={tone === 'gone' ? '2 2' : undefined}
-        d={createDiamondSvgPath(ORIGIN_POINT, 5.5)}
+        d={createDiamondSvgPath(ORIGIN_POINT, REPLICA_MARK.radius)}
       />
       <FigureText
-        x={side === 'left' ? -8.5 : 8.5}
+        x={(side === 'left' ? -1 : 1) * REPLICA_MARK.labelOffset}
         y={0}
-        text={viewport.layout.notation?.formatKey(key) ?? key}
+        text={label}
         tone={REPLICA_TEXT_TONES[tone]}
         size={viewport.layout.sizes.smallText}
         weight={600}
         anchor={side === 'left' ? 'end' : 'start'}
+        outline={tone === 'gone' ? 0 : 3}
         textDecoration={tone === 'gone' ? 'line-through' : undefined}
       />
     </g>

@@ -34,6 +34,7 @@ import {
   RingReplicas,
   RingRoute,
   RingSector,
+  TruePositionTicks,
 } from './RingAnnotations.tsx'
 import styles from './RingFigure.module.css'
 import { AnimatedKeyTransfer, AnimatedRingPath, KEY_PAINT, RingArrow } from './ringAnimations.tsx'
@@ -84,6 +85,7 @@ export const RingFigure = memo(function RingFigure({
       <KeyRangeArcs arcs={marks.arcs} center={layout.centre} />
       {interval && <RingSector interval={interval} layout={layout} phase={sectorPhase} />}
       {beneath}
+      <TruePositionTicks {...marks} />
       {measurements && <RingMeasurementArcs measurements={measurements} layout={layout} />}
       {fingers.map((finger) => (
         <Finger key={`${finger.from} ${finger.to} ${finger.label}`} finger={finger} onPoint={onPointAtFingers} />
@@ -241,14 +243,14 @@ interface FingerProps {
   onPoint: RingFigureProps['onPointAtFingers']
 }
 
-function Finger({ finger: { from, to, range, curve, tone }, onPoint }: FingerProps) {
+function Finger({ finger: { from, to, range, curve, tone, isKept }, onPoint }: FingerProps) {
   const d = curveToSvgPath(curve)
   return (
     <g>
       <RingArrow
         {...ARROW_STYLES[tone]}
         path={d}
-        draw={tone === 'new' ? (t) => curveSection(curve, 0, t) : undefined}
+        draw={tone === 'new' && !isKept ? (t) => curveSection(curve, 0, t) : undefined}
         data-finger={`${from} ${to}`}
         data-tone={tone}
       />
@@ -283,8 +285,7 @@ function Identifier({
   tone = 'plain',
 }: IdentifierProps) {
   const text = notation.formatNode(id)
-  // A letter makes the text wider than the circle was designed for.
-  const maxSize = text === `${id}` ? Infinity : (2 * radius - 6) / estimateTextWidth(text, 1)
+  const maxSize = (2 * radius - 6) / estimateTextWidth(text, 1)
   const place = label
     ? { ...rectCenter(label), size: sizes.nodeLabel, outline: 4 }
     : { ...at, size: Math.max(Math.min(0.81 * radius, maxSize), sizes.smallText) }

@@ -15,7 +15,7 @@ import { createKeyDragBehavior, KEY_GRIP } from './keyDrag.tsx'
 import { type AddNodeActionFinder, createNewNodeDragBehavior, NEW_NODE_GRIP } from './newNode.tsx'
 import type { RingKeyboardHandle } from './RingKeyboardHandles.tsx'
 
-type GestureInput = Pick<SceneInput, 'canEdit' | 'canBuild' | 'canExplore' | 'isAnimating'>
+type GestureInput = Pick<SceneInput, 'canEdit' | 'canBuild' | 'canExplore' | 'canInspect' | 'isAnimating'>
 
 /** Decides where the user can add a node and whether a key has a handle. A task offers only its allowed moves. */
 export function useRingGestures(opened: ChordRun, { shapes, toggles }: ChordScene, input: GestureInput) {
@@ -35,10 +35,10 @@ export function useRingGestures(opened: ChordRun, { shapes, toggles }: ChordScen
   // In a lesson, a key has a handle only while the run is about that key.
   const isAboutKey =
     input.canBuild || shapes.keys.some(({ key, tone }) => key === lookup?.key && tone === 'target') || isKeyDragged
-  const hasHint = !input.isAnimating && (input.canBuild || (input.canExplore && frame.next === undefined))
+  const hasCaption = !input.isAnimating && (input.canBuild || (input.canExplore && frame.next === undefined))
   const keyHandle =
     lookup && isAboutKey && validateChallengeActions(opened, [lookup]).length === 0
-      ? layOutKeyHandle(shapes, lookup.key, hasHint)
+      ? layOutKeyHandle(shapes, lookup.key, hasCaption ? (input.canInspect ? 'hint' : 'name') : 'none')
       : undefined
 
   const keyboardHandles: RingKeyboardHandle[] = []

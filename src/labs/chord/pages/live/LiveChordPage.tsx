@@ -10,9 +10,9 @@ import {
   interpolatePoints,
   type Point,
 } from '../../../../scene/graphics/geometry.ts'
+import { spreadAroundCircle } from '../../../../scene/graphics/ringSpread.ts'
 import { type ElementSize, useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { FigureArrow } from '../../../../ui/marks/FigureArrow.tsx'
-import { spreadAroundCircle } from '../../../dht/ring/spreadCloseRingNodes.ts'
 import type { LabPageProps } from '../../../lab.ts'
 import { LiveLegend } from '../../../live/LiveControls.tsx'
 import { LiveNodeButton } from '../../../live/LiveNodes.tsx'
@@ -63,7 +63,7 @@ function layOutRing({ width, height }: ElementSize, ids: readonly string[]) {
   const nodeSize = Math.min(clamp(radius / 14, 13, 22), (4 * radius) / ids.length)
   const wanted = ids.map((id) => (2 * Math.PI * Number(id)) / 2 ** LIVE_CHORD_BITS)
   const angles = new Map(
-    spreadAroundCircle(wanted, (1.5 * nodeSize) / radius, 2 * Math.PI).map((angle, i) => [Number(ids[i]), angle]),
+    spreadAroundCircle(wanted, () => (1.5 * nodeSize) / radius, 2 * Math.PI).map((angle, i) => [Number(ids[i]), angle]),
   )
   const at = (angle: number, outside = 0): Point => ({
     x: Math.round(center.x + (radius + outside) * Math.sin(angle)),

@@ -55,6 +55,7 @@ export function ChordVariantColumn({ comparison, index, position, source, chosen
   const linkSource = isOriginalVariant ? source : { builtIn: undefined }
   const link = formatLinkToChordStep(column.scenario, linkSource, cursor, recording)
   const { length } = recording
+  const nodes = useMemo(() => recording.addressesAt(length) as readonly DhtId[], [recording, length])
   const toneOf = (node: Address) =>
     frame.status(node) === undefined ? 'plain' : chipStyleForRingNodeStatus(getRingNodeStatus(frame, node as DhtId))
   const fallbackText = describeFirstLiveSuccessors(frame)
@@ -89,6 +90,7 @@ export function ChordVariantColumn({ comparison, index, position, source, chosen
       </div>
       <ChordVariantRing
         frame={frame}
+        nodes={nodes}
         bits={bits}
         label={[`${variant}: ${formatRingCount(frame)}`, fallbackText].filter(Boolean).join('; ')}
         faint={waits}

@@ -1,9 +1,11 @@
 import { useMemo } from 'react'
+import type { DhtId } from '../../../../protocols/dht/identifiers.ts'
 import { getDisplayedStepDetails } from '../../../../scene/frameFocus.ts'
 import { toSvgTransform } from '../../../../scene/graphics/figureSpace.ts'
 import { useMeasuredSize } from '../../../../ui/hooks/useElementSize.ts'
 import { AnimatedMessages } from '../../../../ui/stage/AnimatedMessages.tsx'
 import { fitRingIntoBox } from '../../../dht/ring/ringSizes.ts'
+import { spreadCloseRingNodes } from '../../../dht/ring/spreadCloseRingNodes.ts'
 import { RingFigure } from '../../components/ring/RingFigure.tsx'
 import { withFirstLiveSuccessorArrows } from '../../layout/bestSuccessors.ts'
 import { layOutChordRing } from '../../layout/ringShapes.ts'
@@ -21,6 +23,8 @@ const DESIGN = { extent: 400, minZoom: 0.87, maxZoom: 1.3, margin: 50 }
 
 interface VariantRingProps {
   frame: ChordFrame
+  /** All nodes of the run. */
+  nodes: readonly DhtId[]
   bits: number
   /** The description for screen readers. */
   label: string
@@ -29,14 +33,20 @@ interface VariantRingProps {
 }
 
 /** The ring of one variant after a step, with the messages in flight. */
-export function ChordVariantRing({ frame, bits, label, faint }: VariantRingProps) {
+export function ChordVariantRing({ frame, nodes, bits, label, faint }: VariantRingProps) {
   const [box, size] = useMeasuredSize()
   const scene = useMemo(() => {
     if (size === undefined) return undefined
     const { space, layout } = fitRingIntoBox(size, 2 ** bits, DESIGN)
-    const all = layOutChordRing(frame, getDisplayedStepDetails(frame), layout, undefined, TOGGLES)
+    const all = layOutChordRing(
+      frame,
+      getDisplayedStepDetails(frame),
+      spreadCloseRingNodes(layout, nodes),
+      undefined,
+      TOGGLES,
+    )
     return { space, shapes: withFirstLiveSuccessorArrows(all, frame) }
-  }, [frame, size, bits])
+  }, [frame, nodes, size, bits])
   return (
     <div ref={box} className={styles.box}>
       {scene && (

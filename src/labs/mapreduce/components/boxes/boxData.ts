@@ -65,6 +65,7 @@ function describeActivity(map: MapTaskViewModel, { splits, job }: JobViewModel):
   const isLocal = hosts.includes(worker)
   if (activity === 'starting')
     return `Starts on ${worker}, which ${isLocal ? 'stores' : 'must fetch'} split\u00a0${index}`
+  if (activity === 'locating') return 'Asking the namenode for a block'
   if (activity === 'reading') return `Reading split ${index} ${isLocal ? 'from the local disk' : 'over the network'}`
   return activity === 'mapping' ? 'Running map' : ''
 }

@@ -30,7 +30,7 @@ function DhtLookupLane({ lookup, step, axis }: { lookup: DhtLookupRun; step: num
       <path d={`M0 0H${axis.x(Math.min(step, lookup.end))}`} {...paintLine('plain')} />
       {range(lookup.end + 1).map((at) => {
         const label = formatDhtStepLabel(lookup, at)
-        const text = at === 0 || estimateTextWidth(label, FONT_SIZE) + 8 < axis.spacing ? label : symbolsAt(at)
+        const text = at === 0 || estimateTextWidth(label, FONT_SIZE) + 8 < axis.x(1) - axis.x(0) ? label : symbolsAt(at)
         const [width, height] = [estimateTextWidth(text, FONT_SIZE) + 6, TIMELINE_LANE_HEIGHT]
         const tone = at < step ? 'strong' : at === step ? 'message' : 'faint'
         return (

@@ -94,7 +94,7 @@ export const QUORUM_METRICS = [
     id: 'getWaits',
     name: 'Mean read latency',
     meaning:
-      'The mean time until R responses have arrived. The unit is the mean delay of one message; delays are exponentially distributed.',
+      'The mean time until R responses have arrived, if a read asks all N replicas at once. The unit is the mean delay of one message; delays are exponentially distributed.',
     of: ({ n, r }) => meanWait(r, n),
     text: formatWait,
   },
