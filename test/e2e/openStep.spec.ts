@@ -21,7 +21,7 @@ test('the arrow keys go through the messages of an opened step, and then go on w
   const steps = await openAckStep(page)
   await page.keyboard.press('ArrowLeft')
   await messages.openStep(page).click()
-  await expect(messages.lanes(page)).toHaveText(['client on w1', 'namenode', 'w1', 'w3', 'w4'])
+  await expect(messages.lanes(page)).toHaveText([messages.clientLane('w1'), 'namenode', 'w1', 'w3', 'w4'])
   await expect(messages.currentArrows(page)).toHaveText(/^1\. blk_1/)
   await expect(messages.counter(page)).toHaveText(messages.position(3, 6, 1, 3))
   await expect(page.locator('[data-figure] [data-message]').first()).toContainText('blk_1')

@@ -7,6 +7,7 @@ export const messages = {
   openStep: (scope: Scope) => button('Open step')(scope.getByRole('region', { name: 'Timeline' })),
   panel: (scope: Scope) => scope.locator('[data-messages]'),
   lanes: (scope: Scope) => scope.locator('[data-sequence-diagram] [data-lane-of]'),
+  clientLane: (host: string) => `client on ${host}`,
   arrows: (scope: Scope) => scope.locator('[data-arrow]'),
   currentArrows: (scope: Scope) => scope.locator('[data-arrow][data-tense="now"] text'),
   close: (scope: Scope) => button('Close')(messages.panel(scope)),
